@@ -7,10 +7,7 @@ import { type PlayMain } from '../../search/programs/builtIn.ts';
 import type { Subject } from '../../search/subject.ts';
 
 export const exhibits = bugRecords
-  .filter(
-    ({ variants, isScored, renamedTo, never }) =>
-      (renamedTo ?? never) === undefined && (variants.length > 0 || isScored),
-  )
+  .filter(({ variants, isScored, never }) => never === undefined && (variants.length > 0 || isScored))
   .map((bug) => ({
     ...bug,
     release: bug.release ?? DEFAULT_RELEASE,

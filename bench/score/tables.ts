@@ -1,6 +1,5 @@
 /** Writes the generated parts of `bench/score/README.md`. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { propertyTitle } from '../../model/index.ts';
 import { scaled } from '../scale.ts';
 import type { SplitTrial, Trial } from './trial.ts';
 
@@ -63,7 +62,7 @@ export function bugTables(scored: readonly Scored[], longMs: number | null): str
         yes(isFound(one.trials, RUNS)),
         yes(isFound(one.trials)),
         `${findsIn(one.trials).length === 0 ? 'over ' : ''}${seconds(msPerFind(one))}`,
-        propertyTitle(findsIn(one.trials)[0]?.property ?? '–'),
+        findsIn(one.trials)[0]?.property ?? '–',
       ]),
     ),
   ].join('\n\n');

@@ -46,9 +46,7 @@ const each = (count: number, command: (round: number) => string): readonly strin
 /** At a smaller scale, a search also ends sooner. */
 const limit = SCALE === 1 ? '' : ` --runs ${scaled(1_000)}`;
 
-const bugs = bugRecords.filter(
-  ({ variants, renamedTo, never }) => variants.length > 0 && !renamedTo && !never,
-);
+const bugs = bugRecords.filter(({ variants, never }) => variants.length > 0 && !never);
 const BUGS = 9;
 
 export const waits: readonly Wait[] = [

@@ -1,11 +1,10 @@
 /** Reads the word of `--find`. */
 import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
-import { propertyNamed, propertyWords } from '../../scenarios/story/words/propertyNames.ts';
+import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import { InputError } from '../terminal/errors.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import { chinese } from './zh-CN/findOption.ts';
-import { propertyTitle } from '../../model/index.ts';
 import { alternatives } from '../../scenarios/text/format.ts';
 import { suggest } from '../../scenarios/text/suggest.ts';
 
@@ -26,7 +25,7 @@ const findMessage = messagesOf(english, chinese);
 function harmToFind(word: string): HarmName {
   const harm = harmNames.find((name) => name === word);
   if (harm !== undefined) return harm;
-  const suggestion = suggest(word, [...harmNames, ...propertyWords]);
+  const suggestion = suggest(word, [...harmNames, ...propertyNames]);
   throw new InputError(findMessage('wrong.find', { word, suggestion }));
 }
 
@@ -39,7 +38,7 @@ export interface Sought {
 /** For `shrink` and `explain`. @throws InputError unless the word names a harm or a property. */
 export function soughtBy(word: string | undefined): Sought {
   if (word === undefined) return {};
-  return propertyWords.includes(word) ? { property: propertyNamed(word) } : { harm: harmToFind(word) };
+  return propertyNames.includes(word) ? { property: word } : { harm: harmToFind(word) };
 }
 
 /** @param words - The story and its options. @param command - `shrink` needs a violation to begin with; `fuzz` does not. */
@@ -51,7 +50,7 @@ export function notFound(
   const [word = ''] = words;
   return new InputError(
     harm === undefined
-      ? findMessage('find.notViolated', { word, property: propertyTitle(property) })
+      ? findMessage('find.notViolated', { word, property: property })
       : findMessage('find.noHarm', {
           word,
           harm,

@@ -2,7 +2,6 @@
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
 import type { StartArgument } from '../../model/configuration/configuration.ts';
 import { isSpared, originOf } from '../../model/bugs/affected.ts';
-import { variantMeant } from '../../model/bugs/variants.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/nearestRelease.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
@@ -131,9 +130,7 @@ export const knownBugTexts = (
   isOwn: (name: string) => boolean = () => false,
 ): readonly string[] =>
   bug === null
-    ? switchedOn.map((name) =>
-        mistakeText(variantMeant(name), context.language, isOwn(name) ? 'release' : 'switchedOn'),
-      )
+    ? switchedOn.map((name) => mistakeText(name, context.language, isOwn(name) ? 'release' : 'switchedOn'))
     : bug.names.map((name) => mistakeText(name, context.language));
 
 /** @param release - As the story names it. The model may have run another one, with a bug that this one lacks. */
@@ -174,7 +171,7 @@ export function storyBugTexts(
   context: Context,
 ): readonly string[] {
   const ofStory = /^zookeeper-\d+$/.test(story) ? [story.toUpperCase()] : [];
-  const names = variants.length > 0 ? variants.map(variantMeant) : ofStory;
+  const names = variants.length > 0 ? variants : ofStory;
   return names.flatMap((name) => {
     const history = originOf(name)?.kind === 'invented' ? null : historyText(name, context.language);
     return history === null ? [] : context.text(releaseMessage('release.ofStory', { name, history }));
@@ -190,7 +187,7 @@ export function stillOnTexts(
   const isAsked = settings.some(
     (word, at) => word === 'bugs=fixed' || (word === 'fixed' && settings[at - 1] === '--bugs'),
   );
-  const others = variants.filter((name) => !openBugs.some((bug) => bug === variantMeant(name)));
+  const others = variants.filter((name) => !openBugs.some((bug) => bug === name));
   if (!isAsked || others.length === variants.length || settings.some((word) => word.startsWith('variants=')))
     return [];
   return [

@@ -205,7 +205,7 @@ export class RunOutput {
 
   private linesOf({ line, others = [], election = null }: Shown, context: Context): readonly string[] {
     const text =
-      election !== null && line.id === 'line.leaderActive'
+      election !== null && line.id === 'line.leaderEstablished'
         ? context.text(answerMessage('told.leads', { ...line.params, ...election }))
         : tell(line, context.language);
     const whole =

@@ -18,7 +18,6 @@ import { withKnownBugText } from './releaseText.ts';
 import { type About, type Judged, judged } from './report/record.ts';
 import { recordMessage } from './report/texts.ts';
 import { brokenText, heldSummary, resultText } from './verdicts.ts';
-import { propertyTitle } from '../../model/index.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 
@@ -75,10 +74,7 @@ export function mainFailureOf(
     {
       words: [word, ...wordsOf(changes)],
       ways: found.kind === 'configuration' ? [] : ['shrink', 'explain', 'view'],
-      find:
-        !isExpected && expected.length > 0 && failure.own !== true
-          ? propertyTitle(failure.property)
-          : undefined,
+      find: !isExpected && expected.length > 0 && failure.own !== true ? failure.property : undefined,
       knownBug: failure.own === true ? undefined : (result.knownBugs?.[failure.property] ?? null),
       depth: isExpected ? 'mistake' : 'all',
       isBrief: true,

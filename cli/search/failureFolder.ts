@@ -7,7 +7,6 @@ import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
 import { marked, markedJson } from '../files/outputKinds.ts';
 import { joinShown } from '../terminal/oneLine.ts';
-import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 
 const DEFAULT_FOLDER = 'zablab-failures';
 
@@ -103,4 +102,4 @@ export function storyWriter(out: string, io: Place): (story: Scenario) => boolea
 
 /** @returns The story for `--out`, in the format that the name of the file says. */
 export const storyText = (story: Scenario, out: string): string =>
-  /\.json$/i.test(out) ? markedJson(story) : marked(writeStory(withShownNames(story)), 'yaml');
+  /\.json$/i.test(out) ? markedJson(story) : marked(writeStory(story), 'yaml');

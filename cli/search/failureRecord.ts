@@ -13,7 +13,6 @@ import type { FailureRecord } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
-import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 import type { Found } from '../../search/driver.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { oneLine } from '../terminal/oneLine.ts';
@@ -92,7 +91,7 @@ export async function failureOf(found: Found, wording: Wording, context: Context
     atUs: exhibit.failure.atUs,
     claims: exhibit.claims,
     ...(bugs && { toAccept: { bugs, before: drawn.story.ensemble.fixes ?? [] } }),
-    steps: shrunk === null ? [] : writeSteps(withShownNames(story)),
+    steps: shrunk === null ? [] : writeSteps(story),
     ...(group.property !== STUCK && inquiryPart({ ...examined, ...(remedy && { remedy }) }, told, context)),
   };
 }

@@ -26,7 +26,6 @@ import { programPart } from './failureRecord.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import type { StoredDamage } from './resultLines.ts';
-import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 import type { Examined, Found } from '../../search/driver.ts';
 import type { Case } from '../../search/subjects/cases.ts';
 import type { FoundFailure } from '../../search/tally.ts';
@@ -94,8 +93,7 @@ export function withFiles(
   const name = [...origin.words, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
   const saved = folder.keep(name, writeCapsule(capsule));
   const program = exhibit.story.recorded === undefined ? null : origin.file;
-  const faults =
-    program && rerun && folder.keep(name, writeStory(withShownNames(savedStory(story))), '.yaml');
+  const faults = program && rerun && folder.keep(name, writeStory(savedStory(story)), '.yaml');
   const isOpen = shrunk === null || (shrunk.continuations === undefined && examined.harms?.length === 0);
   const mayGoOn = isOpen && exhibit.story.recorded === undefined && isBuiltIn(exhibit.failure);
   const commands = {

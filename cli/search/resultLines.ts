@@ -1,4 +1,5 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
+import { withCurrentNames } from '../../scenarios/story/oldNames.ts';
 import type { Damage } from '../../search/damage/damage.ts';
 import { type BugBehind, damageInEnglish } from '../../search/damage/damageWords.ts';
 import { approximations, obstacles } from '../../search/damage/realWords.ts';
@@ -149,7 +150,7 @@ export function* readResults(chunks: Iterable<Buffer>, path: string): Generator<
 function resultLineOf(text: string, path: string): ResultLine | null {
   let line: ResultLine;
   try {
-    line = JSON.parse(text) as ResultLine;
+    line = withCurrentNames(JSON.parse(text) as ResultLine);
     if (typeof line.campaign !== 'string') return null;
     if (line.type === 'campaign' && !is.fits(VERSIONED, line)) return null;
     if (line.type !== 'campaign' || (line.results ?? 1) <= RESULTS_VERSION)

@@ -11,7 +11,6 @@ import type { ChunkStore, StoredChunk, TimedChunk } from './campaign.ts';
 import { damageIn, type FailureReport } from './failureReport.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { placeField, placesOf, readResults, type ResultLine, RESULTS_VERSION } from './resultLines.ts';
-import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 import { linkOf } from '../output/report/problems.ts';
 
 /** Runs in each chunk, and so in each line. */
@@ -119,7 +118,7 @@ export class ResultsFile implements ChunkStore {
       campaign: this.campaign,
       property: group.property,
       run: group.first.index,
-      steps: writeSteps(withShownNames(story)),
+      steps: writeSteps(story),
       capsule: record.saved ?? '',
       again: record.commands?.repeat ?? '',
       replay: record.commands?.replay ?? '',

@@ -15,7 +15,7 @@ export function refusalIn(
   { kind, process, data }: SeenObservation,
   config: Configuration,
 ): RefusalNews | null {
-  if (kind === 'bootRefused' && (data as { readonly reason: string }).reason === 'notAMember')
+  if (kind === 'startRefused' && (data as { readonly reason: string }).reason === 'notAMember')
     return { kind: 'notAMember', server: process };
   if (kind !== 'relayed' && kind !== 'limitExceeded' && kind !== 'readOnlyRefused') return null;
   const row = data as ZabObservation;

@@ -1,5 +1,4 @@
 /** Errors in the run of a client program: English. */
-import { propertyTitle } from '../../model/index.ts';
 import { optionsInEnglish } from '../../scenarios/text/mistakes/options.ts';
 
 export const programsInEnglish = {
@@ -15,5 +14,5 @@ export const programsInEnglish = {
   'program.reconfigArgument': () => 'reconfig: expected add, remove or members, and a number as version',
   'program.sleepArgument': () => 'sleep: expected a number of milliseconds',
   'program.returnedFalse': () => 'the program returned false',
-  'program.violation': (p: { property: string }) => `the servers violated "${propertyTitle(p.property)}"`,
+  'program.violation': (p: { property: string }) => `the servers violated "${p.property}"`,
 };

@@ -17,14 +17,12 @@ function kindOf(name: string, { isOpen, history }: DescribedBug): Origin['kind']
   return history === undefined ? 'invented' : 'fixed';
 }
 
-export const origins: readonly Origin[] = Object.entries(causeRecords)
-  .filter(([, { renamedTo }]) => renamedTo === undefined)
-  .map(([name, record]) => ({
-    name,
-    kind: kindOf(name, record),
-    jiraIds: [
-      ...(name.startsWith('ZOOKEEPER-') ? [name] : []),
-      ...(record.ids ?? []).map((id) => `ZOOKEEPER-${id}`),
-    ],
-    ...record.history,
-  }));
+export const origins: readonly Origin[] = Object.entries(causeRecords).map(([name, record]) => ({
+  name,
+  kind: kindOf(name, record),
+  jiraIds: [
+    ...(name.startsWith('ZOOKEEPER-') ? [name] : []),
+    ...(record.ids ?? []).map((id) => `ZOOKEEPER-${id}`),
+  ],
+  ...record.history,
+}));

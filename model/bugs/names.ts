@@ -9,8 +9,3 @@ export const variantNames = Object.keys(variantBugs) as readonly VariantName[];
 export const openBugs: readonly VariantName[] = variantNames
   .filter((name) => variantBugs[name].isOpen)
   .toSorted((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1));
-
-/** By its old name. */
-export const renamedTo: Partial<Record<VariantName, VariantName>> = Object.fromEntries(
-  variantNames.flatMap((name) => (variantBugs[name].renamedTo ? [[name, variantBugs[name].renamedTo]] : [])),
-);

@@ -13,14 +13,14 @@ export const ofElection = {
     sentence:
       'Of two votes with the same zxid the higher server id wins, whatever their epochs, so two votes can beat each other and the election never ends.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.4', '3.5.0'] },
-    breaks: ['order of votes'],
+    breaks: ['vote order is consistent'],
   },
   'ZOOKEEPER-975': {
     title: 'decides once all have voted, even if votes differ',
     sentence:
       'A server that has a vote from each voter decides for its own candidate, even if the votes differ.',
     history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
-    breaks: ['quorum behind a decision', 'one backed leader'],
+    breaks: ['quorum behind a decision', 'one elected leader per round'],
   },
   'ZOOKEEPER-1514': {
     title: 'votes of an earlier round make a leader',
@@ -39,18 +39,18 @@ export const ofElection = {
   'half-is-a-quorum': {
     title: 'half of the voters count as a quorum',
     sentence: 'Half of the voters count as a quorum; an election rounds that half down.',
-    breaks: ['quorum', 'quorum behind a decision', 'one backed leader'],
+    breaks: ['quorum', 'quorum behind a decision', 'one elected leader per round'],
   },
   'decide-without-quorum': {
     title: 'one vote is enough to decide',
     sentence:
       'A server decides an election as soon as its candidate has one vote, even if that vote is its own.',
-    breaks: ['one backed leader', 'quorum behind a decision'],
+    breaks: ['one elected leader per round', 'quorum behind a decision'],
   },
   'count-any-round': {
     title: 'votes of earlier rounds are counted',
     sentence: 'Votes of earlier rounds are counted like those of the current round.',
-    breaks: ['honest tally'],
+    breaks: ['counted votes were cast'],
   },
   'never-change-vote': {
     title: 'a server never changes its vote',
@@ -65,18 +65,18 @@ export const ofElection = {
   'no-finalize-wait': {
     title: 'no wait for a better vote',
     sentence: 'A server decides on the first quorum, without the 200 ms wait for a better vote.',
-    never: 'finalize wait renewed',
+    never: 'last wait restarted',
   },
   'ignore-decided-servers': {
     title: 'votes of servers that follow or lead are ignored',
     sentence: 'A server that looks for a leader ignores the servers that already follow or lead.',
-    breaks: ['timeouts are kept', 'a write reaches everybody'],
+    breaks: ['timeouts are kept', 'a write reaches every server'],
   },
   'keep-every-connection': {
     title: 'duplicate election connections are kept',
     sentence:
       'Two servers that connect to each other at the same time keep both connections, instead of the one that the higher id opened.',
-    never: 'challenge lost',
+    never: 'connection left to the higher id',
   },
 
   // Epochs and discovery.
@@ -86,14 +86,14 @@ export const ofElection = {
       'A leader derives its epoch from its last transaction, and servers do not remember which epoch they accepted, so two leaders can use the same epoch.',
     history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
     ids: [1081, 1082],
-    breaks: ['once', 'promise', 'zxid', 'new epoch is later', 'one payload a zxid', 'log matching'],
+    breaks: ['once', 'promise', 'zxid', 'a new epoch is higher', 'one transaction per zxid', 'log matching'],
   },
   'ZOOKEEPER-1343': {
     title: 'two leaders can propose the same epoch',
     sentence:
       'A new leader can propose an epoch that one of its followers has already accepted from another leader.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.3', '3.5.0'] },
-    breaks: ['once', 'new epoch is later'],
+    breaks: ['once', 'a new epoch is higher'],
   },
   'ZOOKEEPER-1192': {
     title: 'leads although its epoch was not accepted',
@@ -135,7 +135,12 @@ export const ofElection = {
       'A server whose log ends with a half-written record votes with the zxid of that record, although it cannot load it.',
     history: { seenIn: '3.2.2', fixed: ['3.3.0'] },
     profile: 'disk',
-    breaks: ['history', 'history before NEWLEADER', 'contiguity', 'no bad state'],
+    breaks: [
+      'history',
+      'history is synced before the ACK of NEWLEADER',
+      'contiguity',
+      'no protocol violation',
+    ],
   },
   'forget-accepted-epoch': {
     title: 'the accepted epoch is not written to disk',
@@ -146,7 +151,7 @@ export const ofElection = {
   'forget-current-epoch': {
     title: 'the current epoch is not written to disk',
     sentence: 'A server does not write the epoch of the leader it accepted to disk.',
-    breaks: ['reported', 'epochs never decrease', 'history before NEWLEADER'],
+    breaks: ['reported', 'epochs never decrease', 'history is synced before the ACK of NEWLEADER'],
   },
   'promise-twice': {
     title: 'an epoch is promised twice',
@@ -161,7 +166,7 @@ export const ofElection = {
       'promise',
       'newest',
       'zxid',
-      'new epoch is later',
+      'a new epoch is higher',
       'leadership uniqueness',
       'global primary order',
     ],

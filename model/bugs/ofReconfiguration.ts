@@ -8,7 +8,7 @@ export const ofReconfiguration = {
       'A server deletes the file of a pending reconfiguration (zoo.cfg.dynamic.next) as it starts, so after a second restart it can lead the old members while another server leads the new members.',
     isOpen: true,
     profile: 'reconfig',
-    breaks: ['overlap', 'one backed leader', 'no leader under an older configuration'],
+    breaks: ['overlap', 'one elected leader per round', 'no leader under an older configuration'],
   },
   'pending-blocks-joining': {
     title: 'a failed reconfiguration keeps a server out',
@@ -16,7 +16,7 @@ export const ofReconfiguration = {
       'A server that has seen a reconfiguration which was never committed joins a running leader only if a quorum of that uncommitted configuration follows the leader too.',
     isOpen: true,
     profile: 'reconfig',
-    breaks: ['a write reaches everybody'],
+    breaks: ['a write reaches every server'],
   },
   'activated-before-commit': {
     title: 'a learner activates a configuration that is not committed',
@@ -32,7 +32,7 @@ export const ofReconfiguration = {
       'A write that was proposed during a reconfiguration still needs a quorum of the old members after the change is committed. If the old members are gone, the leader keeps leading but commits nothing.',
     isOpen: true,
     profile: 'reconfig',
-    breaks: ['a write is answered'],
+    breaks: ['a request is answered'],
   },
   'config-write-may-fail': {
     title: 'a configuration file that cannot be written is ignored',

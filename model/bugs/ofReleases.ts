@@ -44,7 +44,7 @@ export const ofReleases = {
     release: '3.4.5',
     fix: { order: 16, onlyDelays: true, rules: ['votesOfEpoch', 'votesHaveVersion', 'wholeVotesCompared'] },
     isScored: true,
-    breaks: ['a write reaches everybody'],
+    breaks: ['a write reaches every server'],
   },
   'ZOOKEEPER-3104': {
     sentence:
@@ -53,7 +53,13 @@ export const ofReleases = {
     release: '3.4.9',
     fix: { order: 2, rules: ['newLeaderBeforeSnapshot'] },
     isScored: true,
-    breaks: ['history', 'synchronisation', 'replay', 'integrity', 'history before NEWLEADER'],
+    breaks: [
+      'history',
+      'synchronisation',
+      'replay',
+      'integrity',
+      'history is synced before the ACK of NEWLEADER',
+    ],
   },
   'ZOOKEEPER-2418': {
     sentence:
@@ -73,9 +79,9 @@ export const ofReleases = {
       'synced',
       'history',
       'leader completeness',
-      'history before NEWLEADER',
+      'history is synced before the ACK of NEWLEADER',
       'truncation durability',
-      'no bad state',
+      'no protocol violation',
     ],
   },
   'ZOOKEEPER-4409': {
@@ -85,7 +91,13 @@ export const ofReleases = {
     release: '3.8.0',
     // Before that of ZOOKEEPER-4712, which often hides it: the next election then waits for the log writer.
     fix: { order: 10, rules: ['ackNeedsSocket'] },
-    breaks: ['synced', 'kept', 'history', 'restart equals memory', 'history before NEWLEADER'],
+    breaks: [
+      'synced',
+      'kept',
+      'history',
+      'restart preserves acknowledged state',
+      'history is synced before the ACK of NEWLEADER',
+    ],
   },
   'ZOOKEEPER-4925': {
     sentence:
@@ -98,7 +110,7 @@ export const ofReleases = {
       'synchronisation',
       'truncation durability',
       'history consistency',
-      'no bad state',
+      'no protocol violation',
       'contiguity',
     ],
   },
@@ -117,7 +129,13 @@ export const ofReleases = {
     history: { seenIn: '3.4.0', fixed: ['3.5.10', '3.6.0'] },
     release: '3.5.9',
     fix: { order: 6, rules: ['snapshotSynced'] },
-    breaks: ['synced', 'kept', 'history', 'restart equals memory', 'history before NEWLEADER'],
+    breaks: [
+      'synced',
+      'kept',
+      'history',
+      'restart preserves acknowledged state',
+      'history is synced before the ACK of NEWLEADER',
+    ],
   },
   'ZOOKEEPER-3756': {
     sentence:
@@ -135,7 +153,7 @@ export const ofReleases = {
     release: '3.5.8',
     profile: 'reconfig',
     fix: { order: 23, rules: ['seesWhenDisabled'] },
-    breaks: ['a write is answered'],
+    breaks: ['a request is answered'],
   },
   'ZOOKEEPER-4846': {
     sentence:

@@ -11,7 +11,7 @@ export const ofReplication = {
     breaks: [
       'reported',
       'history consistency',
-      'restart equals memory',
+      'restart preserves acknowledged state',
       'primary integrity',
       'nothing answered is lost',
     ],
@@ -23,7 +23,13 @@ export const ofReplication = {
     history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 7, rules: ['newLeaderSteps'], from: ['3.4.14', '3.5.9'] },
-    breaks: ['synced', 'history', 'history before NEWLEADER', 'history consistency', 'leader completeness'],
+    breaks: [
+      'synced',
+      'history',
+      'history is synced before the ACK of NEWLEADER',
+      'history consistency',
+      'leader completeness',
+    ],
   },
   'ZOOKEEPER-4643': {
     title: 'the epoch is stored before its history',
@@ -33,7 +39,12 @@ export const ofReplication = {
     ids: [4785],
     release: '3.8.0',
     fixedWith: 'ZOOKEEPER-4785',
-    breaks: ['history', 'truncation durability', 'leader completeness', 'history before NEWLEADER'],
+    breaks: [
+      'history',
+      'truncation durability',
+      'leader completeness',
+      'history is synced before the ACK of NEWLEADER',
+    ],
   },
   'ZOOKEEPER-4646': {
     title: 'NEWLEADER is acknowledged while the history is being logged',
@@ -42,14 +53,14 @@ export const ofReplication = {
     history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.8.5', '3.9.2'] },
     release: '3.8.0',
     fixedWith: 'ZOOKEEPER-4785',
-    breaks: ['synced', 'history', 'history before NEWLEADER'],
+    breaks: ['synced', 'history', 'history is synced before the ACK of NEWLEADER'],
   },
   'ZOOKEEPER-1282': {
     title: 'the epoch is stored only at UPTODATE',
     sentence:
       "A follower accepts a new leader's history before it stores that leader's epoch, so after a crash an older history can beat it in an election.",
     history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
-    breaks: ['reported', 'history before NEWLEADER', 'epochs never decrease'],
+    breaks: ['reported', 'history is synced before the ACK of NEWLEADER', 'epochs never decrease'],
   },
   'log-writer-first': {
     title: 'a transaction is acknowledged before NEWLEADER',
@@ -59,7 +70,7 @@ export const ofReplication = {
     ids: [4685],
     release: '3.8.0',
     needsRelease: true,
-    breaks: ['reported', 'no bad state', 'a leader is established'],
+    breaks: ['reported', 'no protocol violation', 'a leader is established'],
   },
   'ZOOKEEPER-4394': {
     title: 'a COMMIT before UPTODATE finds nothing to commit',
@@ -68,7 +79,7 @@ export const ofReplication = {
     history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.9.3'] },
     release: '3.8.5',
     fix: { order: 9, rules: ['newLeaderSteps'], from: ['3.8.0', '3.8.5'] },
-    breaks: ['reported', 'history consistency', 'no bad state', 'a leader is established'],
+    breaks: ['reported', 'history consistency', 'no protocol violation', 'a leader is established'],
   },
   // No commit has its id. That of ZOOKEEPER-4394 applies the transactions first.
   'ZOOKEEPER-3023': {
@@ -87,7 +98,12 @@ export const ofReplication = {
     ids: [4541],
     release: '3.8.5',
     fix: { order: 11, rules: ['databaseAtEnd'] },
-    breaks: ['reported', 'history consistency', 'no bad state', 'restart equals memory'],
+    breaks: [
+      'reported',
+      'history consistency',
+      'no protocol violation',
+      'restart preserves acknowledged state',
+    ],
   },
   'ZOOKEEPER-3642': {
     title: 'an interrupted SNAP leaves memory ahead of the disk',
@@ -96,7 +112,13 @@ export const ofReplication = {
     history: { introduced: ['3.4.7', '3.5.1'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 5, rules: ['halfSnapshotKept'] },
-    breaks: ['synced', 'kept', 'history', 'history before NEWLEADER', 'restart equals memory'],
+    breaks: [
+      'synced',
+      'kept',
+      'history',
+      'history is synced before the ACK of NEWLEADER',
+      'restart preserves acknowledged state',
+    ],
   },
   'ZOOKEEPER-2355': {
     title: "the leader's zxid is taken before the DIFF ends",
@@ -105,14 +127,14 @@ export const ofReplication = {
     history: { seenIn: '3.4.3', fixed: ['3.4.11', '3.5.4', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 1, rules: ['zxidSetAtDiff'] },
-    breaks: ['history', 'history before NEWLEADER', 'contiguity'],
+    breaks: ['history', 'history is synced before the ACK of NEWLEADER', 'contiguity'],
   },
   'ZOOKEEPER-962': {
     title: 'transactions in flight are not sent to a joining learner',
     sentence:
       'A leader does not send a joining follower the transactions that are being committed at that moment.',
     history: { seenIn: '3.3.0', fixed: ['3.3.3', '3.4.0'] },
-    breaks: ['synchronisation', 'no bad state', 'history consistency'],
+    breaks: ['synchronisation', 'no protocol violation', 'history consistency'],
   },
   'ZOOKEEPER-1154': {
     title: "DIFF although the learner's history differs",
@@ -139,13 +161,13 @@ export const ofReplication = {
     sentence:
       'After an error, such as a log that cannot be written, a server keeps the transactions in memory, and votes with them, although its disk lacks them.',
     isOpen: true,
-    breaks: ['synced', 'kept', 'history', 'history before NEWLEADER', 'restart equals memory'],
-  },
-  'ZOOKEEPER-4541': {
-    title: 'memory ahead of a log that cannot be written',
-    sentence: 'Another name for ZOOKEEPER-4882.',
-    renamedTo: 'ZOOKEEPER-4882',
-    breaks: ['restart equals memory'],
+    breaks: [
+      'synced',
+      'kept',
+      'history',
+      'history is synced before the ACK of NEWLEADER',
+      'restart preserves acknowledged state',
+    ],
   },
   'deleted-log-stays-open': {
     title: 'writes go to a deleted log',
@@ -154,7 +176,13 @@ export const ofReplication = {
     isOpen: true,
     history: { introduced: ['3.9.3'] },
     profile: 'disk',
-    breaks: ['synced', 'kept', 'history', 'acknowledged is synced', 'history before NEWLEADER'],
+    breaks: [
+      'synced',
+      'kept',
+      'history',
+      'proposals are synced before their ACK',
+      'history is synced before the ACK of NEWLEADER',
+    ],
   },
   'leads-without-epoch': {
     title: 'a leader goes on without its stored epoch',
@@ -170,7 +198,13 @@ export const ofReplication = {
       'A follower that has truncated its log and loses its leader before the synchronisation ends keeps transactions in memory that its log lacks.',
     isOpen: true,
     needs: 'trunc-of-committed',
-    breaks: ['synced', 'kept', 'history', 'history before NEWLEADER', 'restart equals memory'],
+    breaks: [
+      'synced',
+      'kept',
+      'history',
+      'history is synced before the ACK of NEWLEADER',
+      'restart preserves acknowledged state',
+    ],
   },
   'trunc-of-committed': {
     title: 'a committed transaction is truncated and sent again',
@@ -201,7 +235,7 @@ export const ofReplication = {
     history: { introduced: ['3.4.0'], fixed: ['3.4.1', '3.5.0'] },
     breaks: [
       'synchronisation',
-      'history before NEWLEADER',
+      'history is synced before the ACK of NEWLEADER',
       'history consistency',
       'total order',
       'local primary order',
@@ -231,7 +265,7 @@ export const ofReplication = {
     sentence:
       'A leader sends NEWLEADER, which asks a follower to confirm the history, before it has sent the whole history.',
     history: { fixed: ['3.4.0'] },
-    breaks: ['synced', 'synchronisation', 'no bad state'],
+    breaks: ['synced', 'synchronisation', 'no protocol violation'],
   },
   'ZOOKEEPER-1551': {
     title: 'an observer misses commits while it synchronises',
@@ -252,7 +286,7 @@ export const ofReplication = {
     sentence: 'A leader does not send its learners what was proposed before its own epoch.',
     breaks: [
       'synchronisation',
-      'history before NEWLEADER',
+      'history is synced before the ACK of NEWLEADER',
       'agreement',
       'history consistency',
       'total order',
@@ -264,7 +298,7 @@ export const ofReplication = {
   'ack-before-sync': {
     title: 'proposals are acknowledged before they are synced',
     sentence: 'A server acknowledges a proposal when it is appended to the log, before it is durable.',
-    breaks: ['synced', 'acknowledged is synced'],
+    breaks: ['synced', 'proposals are synced before their ACK'],
   },
   'own-ack-at-proposal': {
     title: 'a leader counts its own ACK before it has synced',
@@ -279,9 +313,9 @@ export const ofReplication = {
       'synced',
       'history',
       'local primary order',
-      'no bad state',
+      'no protocol violation',
       'committed is on a quorum of disks',
-      'restart equals memory',
+      'restart preserves acknowledged state',
     ],
   },
   'observers-count': {
@@ -289,10 +323,10 @@ export const ofReplication = {
     sentence: 'Acknowledgements of observers count like those of voters.',
     breaks: [
       'quorum',
-      'a write reaches everybody',
+      'a write reaches every server',
       'committed is on a quorum of disks',
       'a leader counts itself',
-      'a write is answered',
+      'a request is answered',
       'leadership uniqueness',
     ],
   },
@@ -302,17 +336,17 @@ export const ofReplication = {
       'The leader does not step down at the last counter of its epoch, but continues with the first zxid of the next epoch.',
     history: { seenIn: '3.0.0', fixed: ['3.3.5', '3.4.4', '3.5.0'] },
     ids: [1277],
-    breaks: ['zxid', 'integrity', 'restart equals memory', 'one payload a zxid'],
+    breaks: ['zxid', 'integrity', 'restart preserves acknowledged state', 'one transaction per zxid'],
   },
   'epoch-not-in-zxid': {
     title: 'the epoch is missing from new zxids',
     sentence: 'A new leader continues the counter of the previous one, without its own epoch in its zxids.',
-    breaks: ['zxid', 'one payload a zxid', 'integrity', 'primary integrity'],
+    breaks: ['zxid', 'one transaction per zxid', 'integrity', 'primary integrity'],
   },
   'no-step-down': {
     title: 'a leader without a quorum keeps leading',
     sentence: 'A leader that has lost its quorum does not notice, and keeps leading.',
-    breaks: ['a write reaches everybody', 'a leader is established', 'a write is answered'],
+    breaks: ['a write reaches every server', 'a leader is established', 'a request is answered'],
   },
   'ZOOKEEPER-2247': {
     title: 'a leader that cannot write its log keeps leading',
@@ -320,17 +354,17 @@ export const ofReplication = {
     // The log writer of 3.4.7 and 3.4.8 still ends the process (`SyncRequestProcessor.run`), although they have ZOOKEEPER-1907.
     history: { introduced: ['3.5.1'], fixed: ['3.4.9', '3.5.3', '3.6.0'] },
     profile: 'disk',
-    breaks: ['a write is answered'],
+    breaks: ['a request is answered'],
   },
   'deliver-at-proposal': {
     title: 'transactions are applied before they are committed',
     sentence: 'A follower applies a transaction when it is proposed, not when it is committed.',
-    breaks: ['commit', 'history', 'total order', 'agreement', 'no bad state', 'contiguity'],
+    breaks: ['commit', 'history', 'total order', 'agreement', 'no protocol violation', 'contiguity'],
   },
   'commit-queue-survives': {
     title: 'old commits are applied in the next role',
     sentence: 'Commits that are still waiting when a role ends are applied when the next role begins.',
-    breaks: ['commit', 'replay', 'integrity', 'a write is answered'],
+    breaks: ['commit', 'replay', 'integrity', 'a request is answered'],
   },
   'apply-twice': {
     title: 'transactions of the synchronisation are applied twice',

@@ -150,7 +150,7 @@ export const ofRules = {
     sentence:
       "A leader makes a follower truncate its log even if the follower's last zxid is the start of an epoch, not a transaction.",
     history: { seenIn: '3.4.5', fixed: ['3.5.0'] },
-    breaks: ['kept', 'synchronisation', 'no bad state', 'a leader is established'],
+    breaks: ['kept', 'synchronisation', 'no protocol violation', 'a leader is established'],
   },
   quorumSeenAtTick: {
     sentence: 'A new leader does not serve as soon as a quorum has its history, but waits for its next tick.',

@@ -85,7 +85,7 @@ export const ofSessions = {
       'equal trees',
       'replies match the reference',
       'history consistency',
-      'restart equals memory',
+      'restart preserves acknowledged state',
       'integrity',
     ],
   },

@@ -7,6 +7,6 @@ export const ofSnapshots = {
     sentence:
       'A follower that got an uncommitted transaction in a snapshot has no log to cut it from, so it exits each time the next leader tells it to truncate.',
     isOpen: true,
-    breaks: ['no bad state', 'a leader is established'],
+    breaks: ['no protocol violation', 'a leader is established'],
   },
 } as const satisfies Record<string, VariantRecord>;

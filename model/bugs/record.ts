@@ -25,8 +25,6 @@ export interface Fix {
 export interface BugRecord<Name extends string> {
   /** JIRA numbers besides the one in its name. A record with such a name takes precedence. Of an open bug without any, reports say that zablab found it. */
   readonly ids?: readonly number[];
-  /** This name occurs in stories and capsules, and now means another variant. */
-  readonly renamedTo?: Name;
   /** The release in which `--bug` searches for it. A variant without one uses the default release. */
   readonly release?: Release;
   /** The newest release has it. The model fixes it, except with `bugs: as-released`. */

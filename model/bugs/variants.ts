@@ -5,7 +5,7 @@
  * asks `isOn`, so a search for the name finds both.
  */
 import type { VariantName } from './all.ts';
-import { renamedTo, variantNames } from './names.ts';
+import { variantNames } from './names.ts';
 
 export type { VariantName };
 export { openBugs, variantNames } from './names.ts';
@@ -18,10 +18,6 @@ export const isOn = (context: { readonly variants: Variants }, name: VariantName
 
 export const isAnyOn = (context: { readonly variants: Variants }): boolean => context.variants !== NONE;
 
-/** @returns The name that a variant has today. */
-export const variantMeant = (name: string): string =>
-  variantNames.flatMap((known) => (known === name ? (renamedTo[known] ?? []) : []))[0] ?? name;
-
 /** Most often no variant is on, and rules ask for one at every step. */
 const NONE: Variants = {};
 
@@ -32,7 +28,7 @@ export function variantsNamed(names: readonly string[]): Variants {
   for (const name of names) {
     const variant = variantNames.find((known) => known === name);
     if (variant === undefined) throw new RangeError(`there is no variant "${name}"`);
-    on[renamedTo[variant] ?? variant] = true;
+    on[variant] = true;
   }
   return on;
 }

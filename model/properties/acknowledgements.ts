@@ -13,16 +13,15 @@ import { check, type PropertyRecord, statelessCheck } from './record.ts';
 
 /** Source: `SyncRequestProcessor.flush` passes on what it has synced; on a leader to `AckRequestProcessor`, on a follower to `SendAckRequestProcessor`. */
 export const acknowledgedIsSynced = {
-  name: 'acknowledged is synced',
+  name: 'proposals are synced before their ACK',
   mood: 'always',
-  title: 'proposals are synced before their ACK',
   sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
   harm: 'lost',
   damage: 'Server {server} acknowledges {entry} before it is on its disk',
   check: statelessCheck({
-    watches: ['acked', 'ackCounted'],
+    watches: ['ackSent', 'ackCounted'],
     observe(_ghost, { process, row, data }, states) {
-      const observation = data as Extract<ZabObservation, { readonly kind: 'acked' | 'ackCounted' }>;
+      const observation = data as Extract<ZabObservation, { readonly kind: 'ackSent' | 'ackCounted' }>;
       const { zxid } = observation;
       if (asServer(states.stateOf(process))?.config.forceSync === false) return null; // As its `zoo.cfg` has it.
       if (observation.kind === 'ackCounted' && observation.learner !== process) return null; // Judged where it was sent.
@@ -51,24 +50,23 @@ interface Owed {
  * Source: step f.2.1 of the Zab paper; `Learner.syncWithLeader`, case NEWLEADER.
  */
 export const historyBeforeNewLeader = {
-  name: 'history before NEWLEADER',
+  name: 'history is synced before the ACK of NEWLEADER',
   mood: 'always',
-  title: 'history is synced before the ACK of NEWLEADER',
   sentence:
     "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk.",
   harm: 'lost',
   damage: (p) =>
     `Server {server} accepts leader {leader} before ${p.has('zxid') ? '{entry}' : 'epoch {epoch}'} is on its disk`,
   check: check<Ghost>({
-    watches: ['syncDecided', 'newLeaderAccepted'],
+    watches: ['syncDecided', 'newLeaderAckSent'],
     init: () => ({ owed: [] }),
     copy: ({ owed }) => ({ owed: owed.slice() }),
     observe(ghost, { process, row, data }, states) {
       const observation = data as Extract<
         ZabObservation,
-        { readonly kind: 'syncDecided' | 'newLeaderAccepted' }
+        { readonly kind: 'syncDecided' | 'newLeaderAckSent' }
       >;
-      if (observation.kind === 'newLeaderAccepted')
+      if (observation.kind === 'newLeaderAckSent')
         return lacking(ghost.owed[process], process, row, observation, states);
       noteOwed(ghost, process, observation.learner, row, states);
       return null;
@@ -89,11 +87,11 @@ export const historyBeforeServing = {
   harm: 'clients',
   damage: 'Server {server} serves clients without {entry}',
   check: check<Ghost>({
-    watches: ['syncDecided', 'learnerActive'],
+    watches: ['syncDecided', 'learnerReady'],
     init: () => ({ owed: [] }),
     copy: ({ owed }) => ({ owed: owed.slice() }),
     observe(ghost, { process, row, data }, states) {
-      const observation = data as Extract<ZabObservation, { readonly kind: 'syncDecided' | 'learnerActive' }>;
+      const observation = data as Extract<ZabObservation, { readonly kind: 'syncDecided' | 'learnerReady' }>;
       if (observation.kind === 'syncDecided') {
         noteOwed(ghost, process, observation.learner, row, states);
         return null;
@@ -124,7 +122,7 @@ function lacking(
   owed: Owed | undefined,
   server: number,
   row: number,
-  { leader, epoch }: Extract<ZabObservation, { readonly kind: 'newLeaderAccepted' }>,
+  { leader, epoch }: Extract<ZabObservation, { readonly kind: 'newLeaderAckSent' }>,
   states: ProcessStates<ZabProcess>,
 ): Finding | null {
   const state = asServer(states.stateOf(server));

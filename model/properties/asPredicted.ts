@@ -39,5 +39,5 @@ export const writesInClientOrder = {
     'The writes of a session take effect in the order in which its client sent them, even across connections.',
   harm: 'clients',
   damage: 'The writes of a client take effect in the wrong order, at {entry}',
-  check: comparing(['delivered', 'phaseChanged'], 'order'),
+  check: comparing(['applied', 'phaseChanged'], 'order'),
 } as const satisfies PropertyRecord;

@@ -4,7 +4,7 @@ import { check, type PropertyRecord } from './record.ts';
 import { type Causes, OF_EXCUSES, unfoundedExcuse } from './excuses.ts';
 
 /**
- * Every `badState` counts, in every release: what real servers merely log as a warning in the course of an undisturbed run is not observed as
+ * Every `protocolViolation` counts, in every release: what real servers merely log as a warning in the course of an undisturbed run is not observed as
  * one (the first proposal after a synchronisation; the first of an epoch; a late ACK; the second ACK of NEWLEADER). So those that are left
  * are bugs, of a variant or of a release: 3.8.0 takes the ACK of a proposal for that of NEWLEADER (ZOOKEEPER-4685), and up to 3.8.6 a
  * COMMIT before UPTODATE finds no proposal (ZOOKEEPER-4394).
@@ -12,27 +12,26 @@ import { type Causes, OF_EXCUSES, unfoundedExcuse } from './excuses.ts';
  * Source: `ShouldNotBeTriggered` and `CheckDuringAction` of the TLA+ specifications, with their five classes.
  */
 export const noBadState = {
-  name: 'no bad state',
+  name: 'no protocol violation',
   mood: 'always',
-  title: 'no protocol violation',
   sentence:
     'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a reason that does not apply.',
   harm: 'stuck',
   damage: 'Server {server} gets a message from {peer} that it cannot handle',
   check: check<Causes>({
-    watches: ['badState', 'newLeaderAccepted', 'committed', ...OF_EXCUSES],
+    watches: ['protocolViolation', 'newLeaderAckSent', 'committed', ...OF_EXCUSES],
     init: () => ({ excusable: [], synchronizing: [] }),
     copy: ({ excusable, synchronizing }) => ({ excusable, synchronizing: synchronizing.slice() }),
     observe(causes, seen, states) {
       const { process, row, data } = seen;
       const observation = data as ZabObservation;
       switch (observation.kind) {
-        case 'badState': {
+        case 'protocolViolation': {
           const { what, peer, zxid, expected } = observation;
           return { rows: [row], values: { server: process, what, peer, zxid, expected } };
         }
         // The servers check each message themselves. A case is an exchange that they have completed.
-        case 'newLeaderAccepted':
+        case 'newLeaderAckSent':
           return HELD;
         case 'committed':
           return observation.voters.length > 1 ? HELD : null;

@@ -4,8 +4,6 @@ import { claimNamed, propertyRecords, type WrittenRecord } from './all.ts';
 
 export interface PropertyText {
   readonly mood: Mood;
-  /** Without one, the name is the title. */
-  readonly title?: string;
   readonly sentence: string;
 }
 
@@ -13,10 +11,7 @@ export type PropertyName = WrittenRecord['name'];
 
 /** In the order in which they are shown. */
 export const propertyCatalogue: Readonly<Record<string, PropertyText>> = Object.fromEntries(
-  propertyRecords.map(({ name, mood, title, sentence }) => [
-    name,
-    { mood, ...(title !== undefined && { title }), sentence },
-  ]),
+  propertyRecords.map(({ name, mood, sentence }) => [name, { mood, sentence }]),
 );
 
 export const consequences: Readonly<Record<string, string | undefined>> = Object.fromEntries(

@@ -22,7 +22,7 @@ import {
 } from './chain.ts';
 import { treeOf } from './sequences.ts';
 
-export const COMMITTING = ['committed', 'leaderActive'] as const;
+export const COMMITTING = ['committed', 'leaderEstablished'] as const;
 
 export interface Committed {
   committed: Chain;
@@ -41,14 +41,14 @@ export interface Lost {
   readonly rows: readonly number[];
 }
 
-/** Takes note of `committed` and `leaderActive`. @returns What is lost, or null. */
+/** Takes note of `committed` and `leaderEstablished`. @returns What is lost, or null. */
 export function noteCommitted(
   ghost: Committed,
   { kind, process, row, data }: SeenObservation,
   states: ProcessStates<ZabProcess>,
 ): Lost | null {
-  if (kind === 'leaderActive') {
-    const { epoch } = data as Extract<ZabObservation, { readonly kind: 'leaderActive' }>;
+  if (kind === 'leaderEstablished') {
+    const { epoch } = data as Extract<ZabObservation, { readonly kind: 'leaderEstablished' }>;
     return noteLeader(ghost, process, epoch, row, states);
   }
   if (kind === 'committed') {

@@ -39,7 +39,7 @@ export const committedOnDisks = {
   damage: 'Server {server} commits {entry}, which too few disks have (servers that have it: {voters})',
   guards: broadcastGuards,
   check: check<Ghost>({
-    watches: ['committed', 'recovered', 'diskFault'],
+    watches: ['committed', 'diskLoaded', 'diskFault'],
     init: () => ({ exempt: [] }),
     copy: ({ exempt }) => ({ exempt }),
     observe(ghost, { kind, process, row, data }, states) {
@@ -47,7 +47,7 @@ export const committedOnDisks = {
       const { exempt } = ghost;
       if (kind !== 'committed') {
         const isExempt =
-          kind === 'recovered'
+          kind === 'diskLoaded'
             ? server?.config.forceSync === false
             : diskHindranceOf(data as DiskFault) === 'data';
         if (isExempt && !exempt.includes(process)) ghost.exempt = [...exempt, process];

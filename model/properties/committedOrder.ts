@@ -47,7 +47,7 @@ export interface CommittedOrder extends Identities {
   lostWrites: Backlog<Sent>;
 }
 
-export const ORDERING = ['phaseChanged', 'proposed', 'delivered', 'sessionExpired'] as const;
+export const ORDERING = ['phaseChanged', 'proposed', 'applied', 'sessionExpired'] as const;
 
 type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
 
@@ -60,7 +60,7 @@ export function noteOrder(
   if (order.isBroken || (kind === 'phaseChanged' && (data as Of<typeof kind>).phase !== 'broadcast')) return;
   const server = asServer(states.stateOf(process));
   if (server === null) return;
-  if (kind === 'delivered') {
+  if (kind === 'applied') {
     const { record, at } = data as Of<typeof kind>;
     if (isServing(server)) noteApplied(order, record, at + 1);
   } else if (kind === 'phaseChanged') noteServing(order, server);

@@ -177,11 +177,11 @@ export const noLeaderOfOldMembers = {
   harm: 'election',
   damage: 'Server {leader} leads under configuration {found:zxid}, although {zxid} was activated',
   check: statelessCheck<Activations>({
-    watches: [...ACTIVATING, 'leaderActive'],
+    watches: [...ACTIVATING, 'leaderEstablished'],
     knows: activations,
     observe(_ghost, { kind, process, row, data }, states, { all }) {
-      if (kind !== 'leaderActive' || all.length === 0) return null;
-      const { epoch } = data as Of<'leaderActive'>;
+      if (kind !== 'leaderEstablished' || all.length === 0) return null;
+      const { epoch } = data as Of<'leaderEstablished'>;
       const own = asServer(states.stateOf(process))?.config.membership;
       const newest = all.findLast((one) => one.epoch <= epoch);
       if (own === undefined || newest === undefined) return null;
@@ -206,7 +206,7 @@ export const learnerHasConfiguration = {
       members: 'Server {server} serves with other members than its leader, {leader}',
     })[p.why] ?? 'Server {server} serves with configuration {zxid}, although {expected:zxid} is committed',
   check: statelessCheck<Activations>({
-    watches: [...ACTIVATING, 'learnerActive'],
+    watches: [...ACTIVATING, 'learnerReady'],
     knows: activations,
     observe(_ghost, { kind, process, row }, states, { all }) {
       const server = asServer(states.stateOf(process));
@@ -217,7 +217,7 @@ export const learnerHasConfiguration = {
       const values = { server: process, leader: role.leader, zxid: membership.version };
       if ((role.kind === 'observing') !== config.observers.includes(process))
         return { rows: [row], values: { ...values, what: 'role' } };
-      if (kind !== 'learnerActive') return null;
+      if (kind !== 'learnerReady') return null;
       const leader = asServer(states.stateOf(role.leader));
       if (
         membership.version === 0 &&

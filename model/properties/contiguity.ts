@@ -26,7 +26,7 @@ export const contiguity = {
       ? 'Server {server} is at {lastProcessedZxid:zxid}, but has only {has} of the {claimed} transactions up to that zxid'
       : `Server {server} applies {entry} out of sequence, ${place(p, 'after')}`,
   check: statelessCheck<Course>({
-    watches: [...SERVING, 'recovered'],
+    watches: [...SERVING, 'diskLoaded'],
     knows: course,
     observe(_ghost, seen, states, known) {
       const { delivered } = known;

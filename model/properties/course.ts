@@ -52,5 +52,5 @@ export const course: Knowledge<Course, ZabProcess> = {
 /** @returns Length of a server's sequence, if this observation compared it with what had been delivered before; otherwise 0. */
 export function comparedLength({ delivered, sequences }: Readonly<Course>, seen: SeenObservation): number {
   if (delivered !== null) return delivered.begins ? delivered.at : 0;
-  return seen.kind === 'delivered' ? (sequences.places[seen.process]?.length ?? 0) : 0;
+  return seen.kind === 'applied' ? (sequences.places[seen.process]?.length ?? 0) : 0;
 }

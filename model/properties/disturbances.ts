@@ -14,7 +14,7 @@ export const DISTURBING = [
   'messageHeld',
   'exit',
   'logUnreadable',
-  'recovered',
+  'diskLoaded',
   'configurationSeen',
   'configurationActivated',
 ] as const;
@@ -22,8 +22,8 @@ export const DISTURBING = [
 /** Beside a fault that lasts, these decide who owes progress: see `calmServers`. */
 export const REGROUPING = [
   'stateChanged',
-  'leaderActive',
-  'learnerActive',
+  'leaderEstablished',
+  'learnerReady',
   'steppedDown',
   'leaderLost',
   'connectionEstablished',

@@ -42,7 +42,7 @@ export const epochsNeverDecrease = {
       : `Server {server} ${p.why === 'unstored' ? 'relies on epoch {before}, but has stored' : 'goes back from epoch {before} to'} {after}`,
   guards: promiseGuards,
   check: check<Ghost>({
-    watches: ['recovered', 'epochAccepted', 'newLeaderAccepted', 'epochEstablished', 'diskFault'],
+    watches: ['diskLoaded', 'ackEpochSent', 'newLeaderAckSent', 'epochEstablished', 'diskFault'],
     init: () => ({ epochs: [] }),
     copy: ({ epochs }) => ({ epochs }),
     observe(ghost, { kind, process, row, data }, states) {
@@ -52,7 +52,7 @@ export const epochsNeverDecrease = {
       }
       const observation = data as ZabObservation;
       switch (observation.kind) {
-        case 'recovered': {
+        case 'diskLoaded': {
           // An untrusted database has the epochs -1, which promise as little as 0.
           const [accepted, current] = [observation.acceptedEpoch, observation.currentEpoch];
           const finding = fall(ghost, process, row, Math.max(0, accepted), Math.max(0, current));
@@ -61,7 +61,7 @@ export const epochsNeverDecrease = {
           raiseToDurable(ghost, process, row, states);
           return held;
         }
-        case 'epochAccepted':
+        case 'ackEpochSent':
           // Who finds the same promise on its disk says that it cannot give it again (-1, `Learner.registerWithLeader`); the leader does not count
           // that (`Leader.waitForEpochAck`).
           if (observation.currentEpoch === null) {
@@ -72,7 +72,7 @@ export const epochsNeverDecrease = {
             unstored(process, row, 'accepted', observation.epoch, states) ??
             rise(ghost, process, row, observation.epoch, null)
           );
-        case 'newLeaderAccepted':
+        case 'newLeaderAckSent':
           return (
             belowPromise(ghost, process, row, observation.epoch) ??
             rise(ghost, process, row, null, observation.epoch)

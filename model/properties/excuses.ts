@@ -17,11 +17,11 @@ import type {
 
 export const OF_EXCUSES = [
   'diskFault',
-  'recovered',
+  'diskLoaded',
   'syncReceived',
-  'learnerActive',
-  'leaderActive',
-  'bootRefused',
+  'learnerReady',
+  'leaderEstablished',
+  'startRefused',
   'exit',
   'logUnreadable',
   'steppedDown',
@@ -44,22 +44,22 @@ export function unfoundedExcuse(
   if (causes.excusable.includes(process)) return null;
   const server = asServer(states.stateOf(process));
   if (kind === 'diskFault' && !hasLostData(data as DiskFault)) return null;
-  if (kind === 'diskFault' || (kind === 'recovered' && server !== null && isAnyOn(server.config))) {
+  if (kind === 'diskFault' || (kind === 'diskLoaded' && server !== null && isAnyOn(server.config))) {
     causes.excusable = [...causes.excusable, process].sort((a, b) => a - b);
     return null;
   }
-  if (kind === 'bootRefused')
+  if (kind === 'startRefused')
     return mayRefuse(causes, process, data as Of<typeof kind>, states)
       ? null
       : { rows: [row], values: { server: process, guard: 'staysDown' } };
-  if (kind === 'syncReceived' || kind === 'learnerActive' || kind === 'leaderActive')
+  if (kind === 'syncReceived' || kind === 'learnerReady' || kind === 'leaderEstablished')
     setFor(causes.synchronizing, process, kind === 'syncReceived');
-  else if (kind === 'recovered')
+  else if (kind === 'diskLoaded')
     setFor(causes.synchronizing, process, causes.synchronizing[process] === true);
-  if (kind === 'syncReceived' || kind === 'leaderActive') return null;
+  if (kind === 'syncReceived' || kind === 'leaderEstablished') return null;
   const isUnfounded =
-    kind === 'recovered' || kind === 'learnerActive'
-      ? server?.isUntrusted === true && (kind === 'learnerActive' || server.log.length > 0)
+    kind === 'diskLoaded' || kind === 'learnerReady'
+      ? server?.isUntrusted === true && (kind === 'learnerReady' || server.log.length > 0)
       : states.servers.includes(process) && !isFounded(kind, data, process, states);
   if (!isUnfounded) return null;
   const peer = kind === 'learnerDropped' ? (data as Of<typeof kind>).learner : undefined;
@@ -73,7 +73,7 @@ const hasLostData = (fault: DiskFault): boolean => diskHindranceOf(fault) === 'd
 function mayRefuse(
   { synchronizing }: Causes,
   id: ProcessId,
-  { reason }: Of<'bootRefused'>,
+  { reason }: Of<'startRefused'>,
   states: ProcessStates<ZabProcess>,
 ): boolean {
   const input = lastCall<ZabVocabulary>(states)?.input;
@@ -112,8 +112,8 @@ const EVIDENCE: Readonly<Record<Reason, 'disk' | 'silence' | 'roleEnded' | ZabOb
   zxidRolledOver: 'silence',
   epochTooLow: 'epochRefused',
   ahead: 'learnerAhead',
-  badState: 'badState',
-  unexpectedPacket: 'badState',
+  badState: 'protocolViolation',
+  unexpectedPacket: 'protocolViolation',
   nothingToCut: 'syncReceived',
   needsSnapshot: 'syncReceived',
   reconfigured: 'configurationActivated',
@@ -138,6 +138,6 @@ function isFounded(kind: string, data: unknown, id: ProcessId, states: ProcessSt
   if ((call.input.damage ?? null) !== null || hasDiskFailed(states, id)) return true;
   return effectsIn(call.outbox, 'observe').some(({ payload }) => {
     const said = payload as ZabObservation;
-    return said.kind === 'bootRefused' || said.kind === 'badState' || said.kind === 'limitExceeded';
+    return said.kind === 'startRefused' || said.kind === 'protocolViolation' || said.kind === 'limitExceeded';
   });
 }

@@ -67,7 +67,7 @@ export const historyConsistency = {
     watches: [
       'epochProposed',
       'proposed',
-      'newLeaderAccepted',
+      'newLeaderAckSent',
       'appended',
       'stateChanged',
       'start',
@@ -89,7 +89,7 @@ export const historyConsistency = {
         case 'epochProposed':
           beginEpoch(ghost, process, observation.epoch, row, states);
           return accept(ghost, process, process, observation.epoch, row, states);
-        case 'newLeaderAccepted':
+        case 'newLeaderAckSent':
           return accept(ghost, process, observation.leader, observation.epoch, row, states);
         case 'proposed':
           extend(ghost, process, observation, row);

@@ -28,9 +28,8 @@ interface Ghost {
  * its present round, and they may well count that.
  */
 export const honestTally = {
-  name: 'honest tally',
+  name: 'counted votes were cast',
   mood: 'always',
-  title: 'counted votes were cast',
   sentence:
     'Each vote that decides an election was really cast by its voter, and a vote of a LOOKING voter is from the round being decided. A server counts only the latest vote of each voter, and never overlooks a quorum or a better vote.',
   harm: 'election',
@@ -42,21 +41,21 @@ export const honestTally = {
   check: check<Ghost>({
     watches: [
       'configurationActivated',
-      'roundStart',
+      'roundStarted',
       'roundAdopted',
       'voteCompared',
       'voteChanged',
       'voteRecorded',
       'stateChanged',
-      'leaderActive',
-      'learnerActive',
+      'leaderEstablished',
+      'learnerReady',
     ],
     init: () => ({ casts: [], quorums: [] }),
     copy: ({ casts, quorums }) => ({ casts: casts.slice(), quorums: quorums.slice() }),
     observe(ghost, { process, row, data }, states) {
       const observation = data as ZabObservation;
       switch (observation.kind) {
-        case 'roundStart': {
+        case 'roundStarted': {
           const quorum = ghost.quorums[process] ?? asServer(states.stateOf(process))?.config.quorum;
           if (quorum !== undefined) setFor(ghost.quorums, process, quorum);
           noteCast(ghost, process, observation.vote, observation.round);
@@ -89,8 +88,8 @@ export const honestTally = {
         case 'voteChanged':
           noteCast(ghost, process, observation.after, observation.round);
           return null;
-        case 'leaderActive':
-        case 'learnerActive': {
+        case 'leaderEstablished':
+        case 'learnerReady': {
           const current = asServer(states.stateOf(process))?.currentVote; // It names the new epoch from now on.
           if (current !== undefined) noteCast(ghost, process, current.vote, current.round);
           return null;

@@ -20,7 +20,7 @@ export const leaderCompleteness = {
     watches: COMMITTING,
     knows: course,
     observe(_ghost, { kind }, _states, { lost, committedBefore }) {
-      if (lost === null) return kind === 'leaderActive' && committedBefore > 0 ? HELD : null;
+      if (lost === null) return kind === 'leaderEstablished' && committedBefore > 0 ? HELD : null;
       const { leader, epoch, zxid, rows } = lost;
       if (kind === 'committed')
         return { rows, values: { leader, epoch: epochOf(zxid), zxid, newest: epoch } };

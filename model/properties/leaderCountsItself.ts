@@ -7,7 +7,7 @@ import { establishmentGuards } from './guards/establishment.ts';
 
 /**
  * A server that overlooks its quorum waits until a timeout, and the next election mostly succeeds. `a leader is established` allows for that.
- * An epoch that is chosen without the leader is mostly high enough, so `new epoch is later` seldom notices it.
+ * An epoch that is chosen without the leader is mostly high enough, so `a new epoch is higher` seldom notices it.
  *
  * Source: ZOOKEEPER-480, 1144, 1270.
  */
@@ -24,7 +24,7 @@ export const leaderCountsItself = {
     })[p.why] ?? 'Server {server} has the ACKs of NEWLEADER from a quorum, and still waits',
   guards: establishmentGuards,
   check: statelessCheck({
-    watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAcked'],
+    watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAckReceived'],
     observe(_ghost, { data, process, row }, states) {
       const server = asServer(states.stateOf(process));
       if (server === null) return null;
@@ -43,7 +43,7 @@ export const leaderCountsItself = {
             isJointQuorum(server, role.newLeaderAcks);
       if (waits || seen.kind === 'epochProposed')
         return { rows: [row], values: { server: process, what: seen.kind } };
-      return seen.kind === 'newLeaderAcked' ? HELD : null;
+      return seen.kind === 'newLeaderAckReceived' ? HELD : null;
     },
   }),
 } as const satisfies PropertyRecord;

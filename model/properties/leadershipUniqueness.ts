@@ -34,7 +34,7 @@ export const leadershipUniqueness = {
     `Servers {leaders} ${p.has('epoch') ? 'both take epoch {epoch} as their own' : 'can take writes side by side'}`,
   consequence: 'Two servers get the same epoch or take writes side by side',
   check: check<Ghost>({
-    watches: ['epochEstablished', 'leaderActive', 'phaseChanged'],
+    watches: ['epochEstablished', 'leaderEstablished', 'phaseChanged'],
     init: () => ({ newest: undefined }),
     copy: ({ newest }) => ({ newest }),
     observe(ghost, seen, states) {
@@ -42,10 +42,10 @@ export const leadershipUniqueness = {
       const leaders = kind === 'epochEstablished' ? null : sideBySide(seen, states);
       const apart = leaders && { rows: [row], values: { leaders } };
       if (kind === 'phaseChanged') return apart;
-      const held = apart ?? (kind === 'leaderActive' ? HELD : null);
+      const held = apart ?? (kind === 'leaderEstablished' ? HELD : null);
       const { epoch } = data as Extract<
         ZabObservation,
-        { readonly kind: 'epochEstablished' | 'leaderActive' }
+        { readonly kind: 'epochEstablished' | 'leaderEstablished' }
       >;
       const highest = ghost.newest?.highest ?? -1;
       let known = epoch > highest ? undefined : ghost.newest;

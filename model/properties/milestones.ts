@@ -25,16 +25,14 @@ export const situationsOfElection = [
     check: reached('roundAdopted'),
   },
   {
-    name: 'finalize wait renewed',
-    title: 'last wait restarted',
+    name: 'last wait restarted',
     sentence:
       'In the last wait before it decides an election, a server receives a vote that changes nothing, and starts the wait again.',
     ...situation,
     check: reached('finalizeWaitRenewed'),
   },
   {
-    name: 'finalize wait broken',
-    title: 'last wait interrupted',
+    name: 'last wait interrupted',
     sentence: 'A better vote arrives just before a server decides an election.',
     ...situation,
     check: reached('finalizeWaitBroken'),
@@ -46,16 +44,14 @@ export const situationsOfElection = [
     check: reached('stateChanged', ({ reason }) => reason === 'joinedLeader'),
   },
   {
-    name: 'challenge lost',
-    title: 'connection left to the higher id',
+    name: 'connection left to the higher id',
     sentence:
       'A server drops an election connection that it opened, because the server with the higher id connects instead.',
     ...situation,
     check: reached('challengeLost'),
   },
   {
-    name: 'elected in vain',
-    title: 'elected but not established',
+    name: 'elected but not established',
     sentence: 'A server is elected, and gives up before it is established as leader.',
     ...situation,
     check: reached('steppedDown', ({ reason }) => IN_VAIN.includes(reason)),
@@ -67,15 +63,13 @@ export const situationsOfElection = [
     check: reached('steppedDown', ({ reason }) => reason === 'notSufficientFollowers'),
   },
   {
-    name: 'counter rolled over',
-    title: 'zxid counter used up',
+    name: 'zxid counter used up',
     sentence: 'A leader has used every zxid of its epoch and steps down, so that a new epoch begins.',
     ...situation,
     check: reached('steppedDown', ({ reason }) => reason === 'zxidRolledOver'),
   },
   {
-    name: 'two are LEADING',
-    title: 'two servers are LEADING',
+    name: 'two servers are LEADING',
     sentence: 'A server becomes LEADING while another still is.',
     ...situation,
     check: reached(
@@ -86,12 +80,11 @@ export const situationsOfElection = [
     ),
   },
   {
-    name: 'two are established',
-    title: 'two leaders are established',
+    name: 'two leaders are established',
     sentence:
       'A leader is established while the leader of an older epoch does not know yet that it was replaced.',
     ...situation,
-    check: reached('leaderActive', (_observation, process, states) =>
+    check: reached('leaderEstablished', (_observation, process, states) =>
       states.servers.some((id) => {
         const role = asServer(states.stateOf(id))?.role;
         return id !== process && role?.kind === 'leading' && role.step === 'broadcast';

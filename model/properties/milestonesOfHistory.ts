@@ -18,8 +18,7 @@ export const situationsOfHistory = [
     check: reached('epochRefused'),
   },
   {
-    name: 'learner ahead',
-    title: 'server ahead of its leader',
+    name: 'server ahead of its leader',
     sentence: 'A leader drops a server whose history is newer than its own.',
     ...situation,
     check: reached('learnerAhead'),
@@ -59,18 +58,17 @@ export const situationsOfHistory = [
     sentence: 'An observer is synchronised and serves clients.',
     ...situation,
     check: reached(
-      'learnerActive',
+      'learnerReady',
       (_observation, process, states) => asServer(states.stateOf(process))?.role.kind === 'observing',
     ),
   },
   {
-    name: 'ACK of NEWLEADER mistaken',
-    title: 'late NEWLEADER ACK not counted',
+    name: 'late NEWLEADER ACK not counted',
     sentence:
       'A leader expects the ACK of NEWLEADER from a follower, but first gets the ACK of a proposal. So the leader does not count that follower towards its quorum (ZOOKEEPER-4685).',
     ...situation,
     onlyWith: 'ZOOKEEPER-4685',
-    check: reached('newLeaderAcked', ({ counted, zxid }) => !counted && counterOf(zxid) > 0),
+    check: reached('newLeaderAckReceived', ({ counted, zxid }) => !counted && counterOf(zxid) > 0),
   },
   {
     name: 'logged transactions applied',
@@ -79,18 +77,16 @@ export const situationsOfHistory = [
     check: reached('fastForwarded'),
   },
   {
-    name: 'delivered before synced',
-    title: 'applied before synced',
+    name: 'applied before synced',
     sentence: 'A server applies a transaction that is on the disks of others but not yet on its own.',
     ...situation,
-    check: reached('delivered', ({ zxid }, process, states) => {
+    check: reached('applied', ({ zxid }, process, states) => {
       const stored = states.diskOf(process).durable.log.last() as StoredRecord | undefined;
       return asServer(states.stateOf(process))?.role.kind !== 'looking' && (stored?.record.zxid ?? 0) < zxid;
     }),
   },
   {
-    name: 'snapshot by count',
-    title: 'snapshot after snapCount transactions',
+    name: 'snapshot after snapCount transactions',
     sentence: 'A server has logged enough transactions to take a snapshot and start a new log file.',
     ...situation,
     check: reached('snapshotTaken', ({ reason }) => reason === 'snapCount'),
@@ -111,7 +107,7 @@ export const situationsOfHistory = [
       knows: course,
       observe(_ghost, seen, _states, { committed: { committed }, committedBefore }) {
         const isFirst = committedBefore === 0;
-        if (seen.kind !== 'leaderActive' || isFirst || committed.length === committedBefore) return null;
+        if (seen.kind !== 'leaderEstablished' || isFirst || committed.length === committedBefore) return null;
         return { rows: [seen.row], values: { server: seen.process, zxid: committed.last()?.record.zxid } };
       },
     }),

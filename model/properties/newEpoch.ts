@@ -23,9 +23,8 @@ interface Ghost {
  * Source: Zab paper, Phase 1, step l.1.1: e' is later than every epoch received in CEPOCH. `Leader.getEpochToPropose`; ZOOKEEPER-1343.
  */
 export const newEpochIsLater = {
-  name: 'new epoch is later',
+  name: 'a new epoch is higher',
   mood: 'always',
-  title: 'a new epoch is higher',
   sentence:
     'The epoch that a leader proposes is higher than the accepted epochs of the leader and of all servers that have connected to it so far.',
   harm: 'election',

@@ -35,7 +35,7 @@ interface Ghost extends Succession {
 }
 
 /** The observations that `newestEpochIn` needs. */
-export const SUCCEEDING = ['epochProposed', 'leaderActive', 'phaseChanged'] as const;
+export const SUCCEEDING = ['epochProposed', 'leaderEstablished', 'phaseChanged'] as const;
 
 /**
  * A write is answered when it is applied, a read with what has been applied: either way the client has learnt of all up to the zxid of the
@@ -93,7 +93,8 @@ export function epochBegunIn(
   { kind, process, data }: SeenObservation,
   states: ProcessStates<ZabProcess>,
 ): number | null {
-  if (kind === 'leaderActive') return (data as Extract<ZabObservation, { readonly kind: typeof kind }>).epoch;
+  if (kind === 'leaderEstablished')
+    return (data as Extract<ZabObservation, { readonly kind: typeof kind }>).epoch;
   return kind === 'phaseChanged' && asServer(states.stateOf(process))?.role.kind === 'standalone' ? 0 : null;
 }
 
@@ -118,7 +119,7 @@ export function newestEpochIn(
   if (epoch === null) return null;
   const isLater =
     epoch >= newest ||
-    (kind === 'leaderActive'
+    (kind === 'leaderEstablished'
       ? proposers.includes(process)
       : states.servers.every((id) => id === process || asServer(states.stateOf(id)) === null));
   if (!isLater) return null;

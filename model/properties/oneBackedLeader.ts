@@ -25,15 +25,14 @@ interface Ghost {
  * by those that elected it (docs/decisions/0002).
  */
 export const oneBackedLeader = {
-  name: 'one backed leader',
+  name: 'one elected leader per round',
   mood: 'always',
-  title: 'one elected leader per round',
   sentence: 'No two servers lead in the same round, each with the votes of a quorum.',
   harm: 'election',
   damage: 'Servers {leaders} are both elected in round {round}',
   consequence: 'Two leaders',
   check: check<Ghost>({
-    watches: ['stateChanged', 'voteChanged', 'roundStart', 'roundAdopted'],
+    watches: ['stateChanged', 'voteChanged', 'roundStarted', 'roundAdopted'],
     init: () => ({ leaders: [] }),
     copy: ({ leaders }) => ({ leaders }),
     observe(ghost, { process, row, data }, states) {

@@ -34,9 +34,8 @@ function forget({ newest }: Ghost, zxid: Zxid): void {
  * Source: the ghost map from zxid to payload: "one leader per epoch" seen from its effect, and sharper. ZOOKEEPER-335 and 1277 break it.
  */
 export const onePayloadAZxid = {
-  name: 'one payload a zxid',
+  name: 'one transaction per zxid',
   mood: 'always',
-  title: 'one transaction per zxid',
   sentence: 'No two different transactions are proposed with the same zxid.',
   harm: 'disagree',
   damage: twoPayloads,

@@ -24,9 +24,8 @@ interface Ghost {
 
 /** Otherwise each of two servers adopts the other's vote, without end (ZOOKEEPER-1419). */
 export const orderOfVotes = {
-  name: 'order of votes',
+  name: 'vote order is consistent',
   mood: 'always',
-  title: 'vote order is consistent',
   sentence:
     'No vote is both better and worse than another. The better vote has the higher epoch, then zxid, then id. A server answers a voter only if that voter lags behind.',
   harm: 'election',

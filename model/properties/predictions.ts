@@ -111,7 +111,7 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
     latest.order = null;
     if (known.due.length > 0) known.due = [];
     switch (seen.kind) {
-      case 'delivered':
+      case 'applied':
       case 'proposed':
       case 'phaseChanged':
       case 'sessionExpired':
@@ -188,7 +188,7 @@ function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessSt
   const [from, to] = [stepAt(steps, before), stepAt(steps, committedZxid)];
   // A new leader may have taken back what a client has seen.
   const isOrdinaryCommit =
-    seen.kind === 'delivered' &&
+    seen.kind === 'applied' &&
     known.modesCoexist === modesCoexist &&
     from !== null &&
     from.state.isRestricted === to?.state.isRestricted;

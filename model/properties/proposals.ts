@@ -18,7 +18,7 @@ export interface Primary {
   readonly older: Primary | undefined;
 }
 
-export const PROPOSING = ['proposed', 'recovered'] as const;
+export const PROPOSING = ['proposed', 'diskLoaded'] as const;
 
 export interface Proposals {
   newest: Primary | undefined;
@@ -34,7 +34,7 @@ export function noteProposals(
   { kind, process, data }: SeenObservation,
   states: ProcessStates<ZabProcess>,
 ): void {
-  if (kind === 'recovered' && ghost.before[process] === undefined) {
+  if (kind === 'diskLoaded' && ghost.before[process] === undefined) {
     const before = ghost.before.slice();
     while (before.length <= process) before.push(undefined);
     before[process] = treeOf(process, states)?.history ?? SharedLog.empty<LogRecord>();

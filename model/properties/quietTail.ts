@@ -126,7 +126,8 @@ function noteDisturbance(tail: QuietTail, seen: SeenObservation, states: States,
 /** Tuned: only servers that begin to serve can make a leader calm, and a new connection can only replace one that was stuck. */
 function mayRegroup({ calm, isWhole, held }: QuietTail, kind: string): boolean {
   if (kind === 'connectionEstablished') return !isWhole && held.length > 0;
-  if (isWhole || calm === null) return held.length > 0 || (!isWhole && kind.endsWith('Active'));
+  if (isWhole || calm === null)
+    return held.length > 0 || (!isWhole && (kind === 'leaderEstablished' || kind === 'learnerReady'));
   return true;
 }
 

@@ -23,12 +23,12 @@ export const quorumBehindDecision = {
       ? 'Server {leader} leads without the votes of a quorum (votes from: {voters})'
       : 'Server {leader} leads with the votes of round {round}, although it is in round {ownRound}',
   check: check<Ghost>({
-    watches: ['roundStart', 'roundAdopted', 'stateChanged'],
+    watches: ['roundStarted', 'roundAdopted', 'stateChanged'],
     init: () => ({ rounds: [] }),
     copy: ({ rounds }) => ({ rounds }),
     observe(ghost, { process, row, data }, states) {
       const observation = data as ZabObservation;
-      if (observation.kind === 'roundStart' || observation.kind === 'roundAdopted') {
+      if (observation.kind === 'roundStarted' || observation.kind === 'roundAdopted') {
         const rounds = ghost.rounds.slice();
         while (rounds.length <= process) rounds.push(0);
         rounds[process] = observation.round;

@@ -60,7 +60,7 @@ export class RecentPast<Expectation> {
   /** Takes each observation, after its event. */
   note({ kind, process, data }: SeenObservation): void {
     if (kind === 'proposed') this.noteProposal(process);
-    else if (kind === 'delivered') this.noteApplied((data as { readonly record: LogRecord }).record);
+    else if (kind === 'applied') this.noteApplied((data as { readonly record: LogRecord }).record);
     else if (kind === 'diskFault' && this.forgottenUntilUs > 0) this.noteFault(process, data as DiskFault);
   }
 

@@ -8,10 +8,8 @@ import { type Guards, withGuards } from './guards/guard.ts';
 export type PropertyRecord = RequiredProperty | Situation;
 
 interface Described {
-  /** It stands in stories, capsules and links, so it never changes. */
+  /** Stored files have it, so a property that is renamed needs an entry in `scenarios/story/oldNames.ts`. */
   readonly name: string;
-  /** What people read, and may write in stories; by default, the name. */
-  readonly title?: string;
   readonly sentence: string;
   readonly check: Check;
   /** Local checks of single decisions of a server. They have their own headlines, and add no cases. */

@@ -39,12 +39,11 @@ const UNKNOWN: OnDisk = { checked: 0, snapshot: -1, last: undefined, acked: 0, a
  * nothing lies between it and the one before, and if it is committed, then so is that one, as the one before. What was never
  * committed may follow, without a gap.
  *
- * Source: "restart equals memory", the oracle that turns bugs which need a crash at the wrong moment into bugs that need none.
+ * Source: "restart preserves acknowledged state", the oracle that turns bugs which need a crash at the wrong moment into bugs that need none.
  */
 export const restartEqualsMemory = {
-  name: 'restart equals memory',
+  name: 'restart preserves acknowledged state',
   mood: 'always',
-  title: 'restart preserves acknowledged state',
   sentence:
     'At any moment, a server could restore from its disk every transaction that it has acknowledged. The restored history has no gaps: it is a prefix of the committed transactions, possibly followed by uncommitted ones.',
   harm: 'lost',
@@ -56,15 +55,15 @@ export const restartEqualsMemory = {
   check: check<Ghost, Course>({
     watches: [
       ...COMMITTING,
-      'acked',
+      'ackSent',
       'logSynced',
       'snapshotTaken',
-      'newLeaderAccepted',
-      'learnerActive',
+      'newLeaderAckSent',
+      'learnerReady',
       'stateChanged',
       'truncated',
       'databaseReplaced',
-      'recovered',
+      'diskLoaded',
       'diskFault',
     ],
     init: () => ({ disks: [] }),
@@ -73,14 +72,14 @@ export const restartEqualsMemory = {
     observe(ghost, seen, states, known) {
       const { kind, process, row } = seen;
       switch (kind) {
-        case 'acked':
-          noteAck(ghost, process, row, seen.data as Extract<ZabObservation, { readonly kind: 'acked' }>);
+        case 'ackSent':
+          noteAck(ghost, process, row, seen.data as Extract<ZabObservation, { readonly kind: 'ackSent' }>);
           return null;
         case 'logSynced':
-        case 'newLeaderAccepted':
+        case 'newLeaderAckSent':
           return unlikeDisk(seen, states) ?? lookAtLog(ghost, known, process, row, states);
-        case 'learnerActive':
-        case 'leaderActive':
+        case 'learnerReady':
+        case 'leaderEstablished':
         case 'stateChanged':
           return unlikeDisk(seen, states);
         case 'snapshotTaken': {
@@ -96,7 +95,7 @@ export const restartEqualsMemory = {
         case 'diskFault':
           noteDamage(ghost, process, seen.data as DiskFault);
           return null;
-        case 'recovered':
+        case 'diskLoaded':
           return lookAtRestart(ghost, known, process, row, states);
         default:
           return null;

@@ -17,9 +17,9 @@ import { type ByProcess, setFor } from './byProcess.ts';
 
 /** The observations that `follow` needs. */
 export const SERVING = [
-  'leaderActive',
-  'learnerActive',
-  'delivered',
+  'leaderEstablished',
+  'learnerReady',
+  'applied',
   'stateChanged',
   'start',
   'exit',
@@ -70,10 +70,10 @@ export function follow(
   states: ProcessStates<ZabProcess>,
 ): Delivered | null {
   switch (kind) {
-    case 'leaderActive':
-    case 'learnerActive':
+    case 'leaderEstablished':
+    case 'learnerReady':
       return begin(ghost, process, row, states);
-    case 'delivered':
+    case 'applied':
       return deliver(ghost, process, row, data as DeliveredObservation, states);
     case 'stateChanged':
     case 'start':
@@ -87,7 +87,7 @@ export function follow(
   }
 }
 
-type DeliveredObservation = Extract<ZabObservation, { readonly kind: 'delivered' }>;
+type DeliveredObservation = Extract<ZabObservation, { readonly kind: 'applied' }>;
 
 /** @returns The tree of a server, null if it is down. */
 export const treeOf = (id: number, states: ProcessStates<ZabProcess>): Tree | null =>

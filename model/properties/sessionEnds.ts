@@ -71,7 +71,7 @@ export const timeoutsRestart = {
   harm: 'clients',
   damage: 'Leader {server} does not restart the timeout of each session',
   check: statelessCheck({
-    watches: ['leaderActive'],
+    watches: ['leaderEstablished'],
     observe(_ghost, { process, row }, states) {
       const server = asServer(states.stateOf(process));
       if (server === null || !isServing(server)) return null;

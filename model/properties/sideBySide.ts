@@ -7,7 +7,7 @@ import { canChangeMembers, isQuorum } from './reference/quorums.ts';
 /**
  * Server 1 still has its old file without a list, and 2 and 3 elect a leader with the new one.
  *
- * @param seen - `leaderActive` or `phaseChanged`.
+ * @param seen - `leaderEstablished` or `phaseChanged`.
  * @returns Two servers that take writes, if one of them begins to in this row. One that runs standalone comes first.
  */
 export function sideBySide(
@@ -15,7 +15,7 @@ export function sideBySide(
   states: ProcessStates<ZabProcess>,
 ): readonly [number, number] | null {
   const isAlone = isStandalone(states.stateOf(process));
-  const own = kind === 'leaderActive' || isAlone ? asServer(states.stateOf(process)) : null;
+  const own = kind === 'leaderEstablished' || isAlone ? asServer(states.stateOf(process)) : null;
   if (own === null || !(isAlone || leadsQuorum(own, states))) return null;
   const rival = states.servers.find((id) => {
     const other = id === process ? null : asServer(states.stateOf(id));

@@ -56,7 +56,7 @@ export const treeUpkeep = {
     `Server {server} has a wrong ${p.why === 'count' ? 'quota count' : 'index entry'} for {path}`,
   about: ['trees'],
   check: check<Ghost, QuietTail, Predictions>({
-    watches: ['treeChanged', 'recovered', 'leaderActive', 'proposed'],
+    watches: ['treeChanged', 'diskLoaded', 'leaderEstablished', 'proposed'],
     init: () => ({ leader: 0, candidates: NONE, most: 0, proposals: 0 }),
     copy: ({ leader, candidates, most, proposals }) => ({ leader, candidates, most, proposals }),
     knows: quietTail,
@@ -87,7 +87,7 @@ export const treeUpkeep = {
       if (wrong !== undefined)
         return { rows: [row], values: { server: process, path: wrong, guard: 'effect' } };
       const changed = tree.service?.changes.map(({ path }) => path) ?? NONE;
-      const paths = kind === 'recovered' && znodes.nodes.size <= NODES_MAX ? znodes.nodes.keys() : changed;
+      const paths = kind === 'diskLoaded' && znodes.nodes.size <= NODES_MAX ? znodes.nodes.keys() : changed;
       const path =
         paths.find((one) => !isIndexed(znodes, one)) ?? (tree.isLoaded ? undefined : miscounted(znodes));
       if (path !== undefined) {

@@ -40,9 +40,9 @@ export const truncationDurability = {
   check: check<Ghost, Course>({
     watches: [
       ...COMMITTING,
-      'learnerActive',
-      'delivered',
-      'recovered',
+      'learnerReady',
+      'applied',
+      'diskLoaded',
       'stateChanged',
       'truncated',
       'databaseReplaced',
@@ -58,17 +58,17 @@ export const truncationDurability = {
         case 'committed':
           noteCommit(ghost, observation);
           return null;
-        case 'delivered': {
+        case 'applied': {
           const { at, record } = observation;
           const link = committed.at(at);
           if (link?.record.hash === record.hash) setCount(ghost, process, at + 1);
           return null;
         }
-        case 'leaderActive':
-        case 'learnerActive':
+        case 'leaderEstablished':
+        case 'learnerReady':
           setCount(ghost, process, commonWith(committed, process, states));
           return null;
-        case 'recovered':
+        case 'diskLoaded':
         case 'stateChanged':
           keepOnly(ghost, committed, process, states);
           return null;

@@ -37,7 +37,7 @@ export const watchFires = {
     Predictions,
     QuietTail
   >({
-    watches: [...OF_QUIET, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
+    watches: [...OF_QUIET, ...OF_SESSIONS, 'command', 'relayClosed', 'applied', 'phaseChanged'],
     init: () => ({ deadlineUs: NEVER, waits: [], caller: undefined }),
     copy: ({ deadlineUs, waits, caller }) => ({ deadlineUs, waits: waits.slice(), caller }),
     knows: predictions,

@@ -63,9 +63,8 @@ interface Ghost {
  * a quorum of learners steps down (`Leader.lead`).
  */
 export const writeAnswered = {
-  name: 'a write is answered',
+  name: 'a request is answered',
   mood: 'eventually',
-  title: 'a request is answered',
   sentence:
     'Once faults have ended, each request is answered in time, unless the server disconnects the client. A leader commits each proposal or steps down, even if its client has gone. A client that keeps trying gets a reply.',
   harm: 'stuck',

@@ -37,16 +37,15 @@ const NO_SERVERS: readonly ProcessId[] = [];
  * Source: liveness of ZooKeeper under a quiet tail: a fresh write commits on all connected servers; of the specifications none checks it.
  */
 export const writeReachesAll = {
-  name: 'a write reaches everybody',
+  name: 'a write reaches every server',
   mood: 'eventually',
-  title: 'a write reaches every server',
   sentence:
     'Once faults have ended, each server applies every committed transaction in time. The exception is a server that cannot join the leader because it has already accepted a higher epoch.',
   harm: 'stuck',
   about: ['lag'],
   damage: 'The committed write {entry} has not reached all servers by {deadlineUs} (missing on: {servers})',
   check: check<Ghost, QuietTail>({
-    watches: [...OF_QUIET, 'committed', 'delivered', 'epochRefused', 'gaveUp'],
+    watches: [...OF_QUIET, 'committed', 'applied', 'epochRefused', 'gaveUp'],
     init: () => ({
       lastZxid: 0,
       zxid: 0,
@@ -75,7 +74,7 @@ export const writeReachesAll = {
         const { epoch } = seen.data as Extract<ZabObservation, { readonly kind: typeof kind }>;
         const promised = asServer(states.stateOf(process))?.acceptedEpoch ?? epoch;
         if (promised > epoch) remove(ghost, process, atUs, states, quiet);
-      } else if (kind === 'delivered' || kind === 'learnerActive' || kind === 'leaderActive') {
+      } else if (kind === 'applied' || kind === 'learnerReady' || kind === 'leaderEstablished') {
         if (ghost.lacking.length === 0 || !hasApplied(process, ghost.zxid, states)) return null;
         const isLast = ghost.lacking.length === 1 && ghost.lacking[0] === process;
         remove(ghost, process, atUs, states, quiet);

@@ -186,7 +186,7 @@ function readDisk(
     self.database = withLastProcessed(self.database, Math.max(zxid, makeZxid(self.currentEpoch, 0)) + 1);
   const snapshot = self.snapshots.length === 0 ? null : newestZxid(self.snapshots);
   out.observe({
-    kind: 'recovered',
+    kind: 'diskLoaded',
     release: self.release.name,
     snapshot,
     replayed: self.database.committedLog.records.length,
@@ -272,7 +272,7 @@ function refusalOf(self: Server, disk: DiskContents<ZabStored>): BootRefusal | n
 
 /** `Unable to run quorum server`: the process ends. */
 function refuse(reason: BootRefusal, out: ZabOutbox, exitCode = 1): false {
-  out.observe({ kind: 'bootRefused', reason });
+  out.observe({ kind: 'startRefused', reason });
   out.exit(exitCode);
   return false;
 }

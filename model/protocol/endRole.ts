@@ -133,7 +133,7 @@ function fastForward(self: Server, out: ZabOutbox): boolean {
 
 function observeGap(self: Server, zxid: Zxid, out: ZabOutbox): void {
   out.observe({
-    kind: 'badState',
+    kind: 'protocolViolation',
     class: 'state',
     what: 'committedLogGap',
     peer: self.id,

@@ -56,8 +56,7 @@ export const broadcastEvents = {
     description: 'A server has synced its log to disk.',
     fields: { zxid: transaction('the last transaction that is synced'), count },
   },
-  acked: {
-    plainName: 'ackSent',
+  ackSent: {
     description:
       "A follower acknowledges a proposal. The leader's own acknowledgement has only `ackCounted`.",
     fields: { leader, zxid },
@@ -75,8 +74,7 @@ export const broadcastEvents = {
     description: 'A quorum has acknowledged a proposal. The leader commits it.',
     fields: { zxid, record, voters },
   },
-  delivered: {
-    plainName: 'applied',
+  applied: {
     description: 'A server applies a committed transaction to its tree.',
     fields: { zxid, record, at: integer('how many transactions the server had applied before') },
   },
@@ -101,8 +99,7 @@ export const broadcastEvents = {
     fields: { reason: optional<'logCorrupt' | 'noValidSnapshot' | 'parentMissing'>() },
   },
   /** The server does what its release does about it. */
-  badState: {
-    plainName: 'protocolViolation',
+  protocolViolation: {
     description: 'A server receives a message that is impossible if all servers follow the protocol.',
     fields: {
       class: oneOf(['state', 'proposal', 'commit', 'ack', 'message'], 'which kind of message is wrong'),

@@ -47,8 +47,7 @@ const set = oneOf(
 const decidedBy = oneOf(['round', ...decidingRungs], 'the criterion that decided between the two votes');
 
 export const electionEvents = {
-  roundStart: {
-    plainName: 'roundStarted',
+  roundStarted: {
     description: 'A server starts to look for a leader: it opens a new round and votes for itself.',
     fields: { round, vote: ownVote },
   },
@@ -102,8 +101,7 @@ export const electionEvents = {
       reason: oneOf(['silent', 'notLeading', 'otherRound'], 'the reason'),
     },
   },
-  finalizeWaitStart: {
-    plainName: 'finalizeWaitStarted',
+  finalizeWaitStarted: {
     description:
       'A server sees that a quorum agrees with its vote. It starts the finalize wait, in which a better vote can still arrive before it decides.',
     fields: { ms: integer('length of the wait in milliseconds') },
@@ -123,8 +121,7 @@ export const electionEvents = {
       'The finalize wait of a server ends without a better vote, so the server decides the election.',
     fields: {},
   },
-  backOff: {
-    plainName: 'backedOff',
+  backedOff: {
     description:
       'A server in an election has received no vote for a while. It sends its vote again, or reconnects to the other servers, and then waits longer than before.',
     fields: {

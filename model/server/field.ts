@@ -53,8 +53,6 @@ export interface MessageRecord {
 }
 
 export interface EventRecord extends MessageRecord {
-  /** For an event whose own name, which files have, is easily misread. Stories accept both. */
-  readonly plainName?: string;
   /** Whom `by` numbers; by default, servers. */
   readonly seenBy?: 'client' | 'none';
 }

@@ -47,8 +47,7 @@ const bootRefusals = [
 export type BootRefusal = (typeof bootRefusals)[number];
 
 export const lifeEvents = {
-  recovered: {
-    plainName: 'diskLoaded',
+  diskLoaded: {
     description: 'A server has read its snapshot, log and epochs from disk.',
     fields: {
       release: oneOf(releases, 'the ZooKeeper release of the server'),
@@ -63,8 +62,7 @@ export const lifeEvents = {
       quorum: optional<QuorumSystem>(),
     },
   },
-  bootRefused: {
-    plainName: 'startRefused',
+  startRefused: {
     description: 'A server cannot start with what is on its disk, and exits.',
     fields: { reason: oneOf(bootRefusals, 'the reason') },
   },
@@ -115,8 +113,7 @@ export const discoveryEvents = {
     fields: { epoch, voters, needed },
   },
   /** Paper: ACK-E. */
-  epochAccepted: {
-    plainName: 'ackEpochSent',
+  ackEpochSent: {
     description: 'A learner has stored the new epoch and sends ACKEPOCH.',
     fields: { leader, epoch, currentEpoch: ackedEpoch, zxid: zxidOfLearner },
   },
@@ -125,8 +122,7 @@ export const discoveryEvents = {
       'A learner refuses the epoch that the leader proposes, because it has already accepted a higher one.',
     fields: { leader, epoch, acceptedEpoch },
   },
-  epochAcked: {
-    plainName: 'ackEpochReceived',
+  ackEpochReceived: {
     description: "The leader has received a learner's acknowledgement of the new epoch (ACKEPOCH).",
     fields: { learner, currentEpoch: ackedEpoch, zxid: zxidOfLearner, counted },
   },
@@ -202,20 +198,17 @@ export const synchronizationEvents = {
     },
   },
   /** Paper: ACK-LD. What it must store depends on its release. */
-  newLeaderAccepted: {
-    plainName: 'newLeaderAckSent',
+  newLeaderAckSent: {
     description:
       'A learner acknowledges NEWLEADER. The ZooKeeper release determines what the learner has stored on disk by then.',
     fields: { leader, epoch, zxid: transaction(`${zxidOfPacket.meaning}: counter 0 of the new epoch`) },
   },
   /** Not counted: an observer's, of another epoch (ZOOKEEPER-4685), or after the quorum. */
-  newLeaderAcked: {
-    plainName: 'newLeaderAckReceived',
+  newLeaderAckReceived: {
     description: 'The leader has received the acknowledgement of NEWLEADER.',
     fields: { learner, zxid: zxidOfPacket, counted },
   },
-  leaderActive: {
-    plainName: 'leaderEstablished',
+  leaderEstablished: {
     description: "A quorum has the leader's history. The leader is established and accepts writes.",
     fields: {
       epoch,
@@ -226,8 +219,7 @@ export const synchronizationEvents = {
       tookMs: integer('milliseconds since the server began to look for a leader'),
     },
   },
-  learnerActive: {
-    plainName: 'learnerReady',
+  learnerReady: {
     description: 'A learner is up to date and serves clients.',
     fields: { leader, epoch, historyLength },
   },

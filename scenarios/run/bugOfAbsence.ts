@@ -18,13 +18,13 @@ const stoppedBeforeEpoch = (server: ProcessId) =>
   property<{ hasSnapshot: boolean }, ZabProcess>({
     name: EPOCH_AFTER_SNAPSHOT,
     mood: 'sometimes',
-    watches: ['snapshotTaken', 'learnerActive', 'diskFault', 'bootRefused'],
+    watches: ['snapshotTaken', 'learnerReady', 'diskFault', 'startRefused'],
     init: () => ({ hasSnapshot: false }),
     copy: (ghost) => ({ ...ghost }),
     observe(ghost, { kind, process, data, row }) {
       if (process !== server) return null;
       const { reason } = data as { readonly reason?: string };
-      if (kind !== 'bootRefused') ghost.hasSnapshot = kind === 'snapshotTaken' && reason === 'newLeader';
+      if (kind !== 'startRefused') ghost.hasSnapshot = kind === 'snapshotTaken' && reason === 'newLeader';
       return ghost.hasSnapshot && reason === 'epochsInconsistent' ? { rows: [row], values: {} } : null;
     },
   });

@@ -83,7 +83,7 @@ const begin = (): Chronicle => ({
 export const chronicleProperty: Property<ZabProcess> = property<Chronicle, ZabProcess, Requests>({
   name: NAME,
   mood: 'sometimes',
-  watches: ['syncDecided', 'bootRefused', 'exit', 'command', 'sessionChanged', ...REPLYING, ...EXPIRING],
+  watches: ['syncDecided', 'startRefused', 'exit', 'command', 'sessionChanged', ...REPLYING, ...EXPIRING],
   init: begin,
   copy: ({ elections, syncs, exits, writes, sessions, expiries }) => ({
     elections,
@@ -128,13 +128,13 @@ export const isVerdict = ({ name }: { readonly name: string }): boolean =>
 function note(chronicle: Chronicle, { kind, process, atUs, data }: SeenObservation): void {
   if (kind === 'command') return noteCommand(chronicle, (data as Asked).command);
   if (kind === 'exit') return noteExit(chronicle, { server: process, atUs, refusal: null });
-  if (kind === 'leaderActive') {
+  if (kind === 'leaderEstablished') {
     const { epoch, tookMs } = data as Of<typeof kind>;
     chronicle.elections = [...chronicle.elections, { epoch, leader: process, atUs, tookMs }];
   } else if (kind === 'syncDecided') {
     const { learner, mode, rule } = data as Of<typeof kind>;
     chronicle.syncs = [...chronicle.syncs, { learner, leader: process, mode, rule }];
-  } else if (kind === 'bootRefused')
+  } else if (kind === 'startRefused')
     noteExit(chronicle, { server: process, atUs, refusal: (data as Of<typeof kind>).reason });
 }
 

@@ -1,7 +1,6 @@
 /** Names the bugs behind a violation or a harm, by playing the story again with them alone, and with their fixes alone. */
 import { releasesFixing, withoutIssue } from '../../model/bugs/affected.ts';
 import { onlyDelays } from '../../model/bugs/fixes.ts';
-import { variantMeant } from '../../model/bugs/variants.ts';
 import { DEFAULT_RELEASE, fixedIn, openBugs, type Release, rulesOfFixes } from '../../model/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
@@ -232,7 +231,7 @@ function blame(run: Story, effects: Effects, budget: Budget, suspected: Suspecte
   if (variants.length === 0) return null;
   // What the story has switched on by name is meant to run in its release.
   const isAlone =
-    variants.some((name) => run.ensemble.variants.map(variantMeant).includes(name)) ||
+    variants.some((name) => run.ensemble.variants.includes(name)) ||
     fixesIn(run).length === 0 ||
     isShown(withFixes(only(variants), fixesIn(run)));
   return { variants, fixed: isAlone ? null : fixedBugBehind(run, effects, budget) };

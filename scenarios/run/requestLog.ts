@@ -68,7 +68,7 @@ export class RequestLog {
     this.watcher = property<null, ZabProcess, Requests>({
       name: 'log of requests',
       mood: 'sometimes',
-      watches: ['command', 'relayed', 'relayClosed', 'proposed', 'delivered', 'clientDisturbed'],
+      watches: ['command', 'relayed', 'relayClosed', 'proposed', 'applied', 'clientDisturbed'],
       init: () => null,
       copy: () => null,
       knows: requests,
@@ -92,8 +92,7 @@ export class RequestLog {
   }
 
   private note({ kind, data, atUs }: SeenObservation, events: readonly RequestEvent[]): void {
-    if (kind === 'delivered')
-      this.deliveredZxid = Math.max(this.deliveredZxid, (data as Of<typeof kind>).zxid);
+    if (kind === 'applied') this.deliveredZxid = Math.max(this.deliveredZxid, (data as Of<typeof kind>).zxid);
     else if (kind === 'proposed') this.noteProposal(data as Of<typeof kind>);
     else if (kind === 'clientDisturbed') this.noteFault(data as Of<typeof kind>);
     else for (const event of events) if (event.caller.id >= 0) this.noteEvent(event, atUs);

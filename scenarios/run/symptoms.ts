@@ -42,7 +42,7 @@ export function symptomsIn(run: ZabRun, effect: string, step: SafetyStep | null 
   const first = Math.min(...violations.map(({ event }) => event));
   const own = [step ?? effect, ...violations.flatMap(({ name, event }) => (event === first ? name : []))];
   // A server that has skipped the last write shows no gap until the next one. So far it only seems to be slow.
-  return effect === 'a write reaches everybody' ? [...own, 'history', 'synchronisation'] : own;
+  return effect === 'a write reaches every server' ? [...own, 'history', 'synchronisation'] : own;
 }
 
 /** @returns The bugs, and last those that break what this run has violated, in the order of these violations. */

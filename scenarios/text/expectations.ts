@@ -1,7 +1,7 @@
 /** The expectations of a story as sentences: English. */
 import type { ProbeFailure } from '../../model/server/portAnswers.ts';
 import { clientText } from './narration/party.ts';
-import { propertyTitle, zxidAsPair } from '../../model/index.ts';
+import { zxidAsPair } from '../../model/index.ts';
 import { dataText, duration, list, moment } from './format.ts';
 import { outagesInEnglish, type Reason } from './outages.ts';
 
@@ -113,7 +113,7 @@ function log({ servers, endsAt, holds, lacks }: LogOf, index: number): string {
 
 const quoted = (names: readonly string[]): string =>
   list(
-    names.map((name) => `"${propertyTitle(name)}"`),
+    names.map((name) => `"${name}"`),
     'en',
   );
 
@@ -203,9 +203,9 @@ export const expectationsInEnglish = {
     `${quoted(p.properties)} ${p.properties.length === 1 ? 'is' : 'are'} violated`,
   'expect.holds': (p: { properties: readonly string[] }) =>
     `${quoted(p.properties)} ${p.properties.length === 1 ? 'holds' : 'hold'}`,
-  'expect.broken': (p: { property: string }) => `"${propertyTitle(p.property)}" is violated`,
+  'expect.broken': (p: { property: string }) => `"${p.property}" is violated`,
   'expect.notBroken': (p: { property: string }) =>
-    `the story expects a violation of "${propertyTitle(p.property)}", but none occurred in this run`,
+    `the story expects a violation of "${p.property}", but none occurred in this run`,
 
   'found.outage': (p: { longestUs: number; reason?: Reason; limitUs?: number; isOpen?: boolean }) =>
     (p.longestUs === 0 ? 'no outage' : `an outage of ${p.isOpen ? 'at least ' : ''}${moment(p.longestUs)}`) +

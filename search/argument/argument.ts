@@ -49,7 +49,7 @@ function ofLostWrite(past: Past, terms: readonly Term[], harm: LostWrite, row: n
   const { write, through, leader } = harm;
   const answeredUs = Math.round(write.atMs * 1_000);
   const applied = past.last(
-    'delivered',
+    'applied',
     through,
     row,
     ({ t, data }) => data.zxid === write.zxid && t <= answeredUs,

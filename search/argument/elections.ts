@@ -60,7 +60,7 @@ function reasonOf(
 ): Pick<Victory, 'statements' | 'surprise'> {
   const { by: field, own: value, theirs } = beaten;
   const beat = stated('beat', beaten);
-  const began = (id: ProcessId): number => past.last('roundStart', id, row)?.i ?? row;
+  const began = (id: ProcessId): number => past.last('roundStarted', id, row)?.i ?? row;
   const valueIn = ({ memory }: Frame) => (field === 'zxid' ? memory?.zxid : memory?.currentEpoch);
   const frame = past.after(server, began(server));
   const origin = originOf(past, past.changeOf(server, began(server), valueIn));

@@ -19,7 +19,7 @@ export interface Ack {
   readonly server: ProcessId;
   readonly leader: ProcessId;
   /** Undefined if the server has sent none; `row` is then the one in which the leader has counted it. */
-  readonly ack: Row<'acked' | 'ackCounted' | 'newLeaderAccepted'> | undefined;
+  readonly ack: Row<'ackSent' | 'ackCounted' | 'newLeaderAckSent'> | undefined;
   readonly row: Omit<TraceRow, 'data'>;
 }
 
@@ -71,7 +71,7 @@ export const lastDiskFault = (
 /** Of the process that runs at this row. */
 function failedWrite(past: Past, server: ProcessId, row: number): Statement | undefined {
   const failed = past.rows
-    .slice(past.last('recovered', server, row)?.i, row)
+    .slice(past.last('diskLoaded', server, row)?.i, row)
     .find(
       ({ node, kind, data }) => node === server && kind === 'diskDone' && (data as { failed?: true }).failed,
     );
@@ -157,7 +157,7 @@ export function lost(sought: Sought, server: ProcessId, row: number, counted?: D
       atLast,
     );
   }
-  if (origin.deed.kind !== 'recovered')
+  if (origin.deed.kind !== 'diskLoaded')
     return broken('kept', [server], fact, atLast, ...neverFiled(sought, server, before));
   const { unreadableRecords, unreadableFiles } = before.contents;
   const damage =
@@ -237,7 +237,7 @@ export function notSent({ past, record }: Sought, server: ProcessId, row: number
 
 /** @returns The step, if the deed is to apply a proposal of the current epoch that no leader has committed. */
 function appliedUncommitted({ past, terms }: Sought, { deed, row }: Origin): Argument {
-  if (deed.kind !== 'delivered') return [];
+  if (deed.kind !== 'applied') return [];
   const { record } = deed;
   const isOfItsLeader = epochOf(record.zxid) === past.after(row.node, row.i).memory?.currentEpoch;
   const isCommitted = (commitOf(past, terms, record)?.row.t ?? Number.POSITIVE_INFINITY) <= row.t;
@@ -263,7 +263,7 @@ function passedOver(sought: Sought, server: ProcessId, row: number): Argument {
   if (inLog(change.frame, record))
     return broken('history', [server], fact, stated('stillInLog', { server, record }));
   const sync = syncBefore(past, server, origin.row.i);
-  const isInSameLife = (sync?.i ?? 0) > (past.last('recovered', server, origin.row.i)?.i ?? 0);
+  const isInSameLife = (sync?.i ?? 0) > (past.last('diskLoaded', server, origin.row.i)?.i ?? 0);
   if (sync === undefined || !isInSameLife) return broken('history', [server], fact);
   const leader = past.after(sync.node, sync.i);
   const hasIt = inTree(leader, record);

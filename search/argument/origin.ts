@@ -11,20 +11,20 @@ const TELLING = [
   'powerOff',
   'kill',
   'exit',
-  'recovered',
+  'diskLoaded',
   'truncated',
   'databaseReplaced',
   'configurationActivated',
   'configurationSeen',
   'fastForwarded',
-  'leaderActive',
+  'leaderEstablished',
   'epochEstablished',
   'epochProposed',
-  'delivered',
+  'applied',
   'appended',
   'snapshotTaken',
-  'newLeaderAccepted',
-  'epochAccepted',
+  'newLeaderAckSent',
+  'ackEpochSent',
   'leaderLost',
   'steppedDown',
   'deliver',
@@ -68,7 +68,7 @@ const rankOf = ({ kind }: TraceRow): number => TELLING.findIndex((one) => one ==
  */
 export function originOf(past: Past, change: Change<unknown> | undefined, fromZxid = 0): Origin | undefined {
   const isEarlier = ({ kind, data }: TraceRow): boolean =>
-    (kind === 'delivered' || kind === 'appended') && (data as { zxid: number }).zxid < fromZxid;
+    (kind === 'applied' || kind === 'appended') && (data as { zxid: number }).zxid < fromZxid;
   if (change === undefined || change.frame.from < 0) return undefined;
   const { server, frame } = change;
   let rows = past.rows.slice(frame.from, frame.to).filter(({ node }) => node === server);
@@ -96,7 +96,7 @@ function originAt(past: Past, row: TraceRow): Origin {
     row,
     deed: deed as Deed,
     peer: kind === 'deliver' ? row.peer : (past.last('syncReceived', node, i)?.data.leader ?? 0),
-    isFirstStart: kind === 'recovered' && past.last('recovered', node, i - 1) === undefined,
+    isFirstStart: kind === 'diskLoaded' && past.last('diskLoaded', node, i - 1) === undefined,
     isBefore: false,
   };
 }

@@ -140,7 +140,7 @@ export function recordPast(run: ZabRun, untilUs: number, lastRow = Number.POSITI
   const note = (from: number): void => {
     for (let row = trace.row(rows.length); row !== undefined; row = trace.row(rows.length)) {
       rows.push(row);
-      if (row.kind === 'recovered') booted.add(row.node);
+      if (row.kind === 'diskLoaded') booted.add(row.node);
       else if (row.kind === 'start') booted.delete(row.node);
     }
     for (const [id, own] of frames) {

@@ -93,7 +93,7 @@ function originOfVoters(past: Past, { server, row, voters }: Decision): Statemen
   if (!pending) return undefined;
   const written = past.last('configurationWritten', server, origin.row.i - 1);
   const deleted =
-    origin.deed.kind === 'recovered' && written?.data.file === 'nextDeleted' ? written : undefined;
+    origin.deed.kind === 'diskLoaded' && written?.data.file === 'nextDeleted' ? written : undefined;
   return stated('forgotVoters', { server, origin, pending, deleted }, origin, deleted);
 }
 
@@ -113,7 +113,7 @@ export function promiseTo(past: Past, server: ProcessId, { server: leader, epoch
     one.data.epoch === epoch && one.i > (starts?.i ?? 0);
   if (server === leader) return past.last('epochProposed', server, row.i, isOfTerm);
   const all = past
-    .all('epochAccepted')
+    .all('ackEpochSent')
     .filter((one) => one.node === server && one.data.leader === leader && one.i < row.i && isOfTerm(one));
   // A learner that connects again reports no epoch.
   return all.find(({ data }) => data.currentEpoch !== null) ?? all[0];

@@ -54,7 +54,7 @@ const treeChange = ({ past, record }: Sought, server: ProcessId, row: number) =>
 function appliedEarly(sought: Sought, server: ProcessId, row: number): Argument {
   const { past, record } = sought;
   const origin = originOf(past, treeChange(sought, server, row));
-  return origin?.deed.kind === 'delivered'
+  return origin?.deed.kind === 'applied'
     ? broken('commit', [server], stated('appliedEarly', { server, record, row: origin.row }, origin))
     : [];
 }
@@ -67,7 +67,7 @@ function leftOver(sought: Sought, server: ProcessId, row: number, otherwise: Arg
     (termAt(terms, node, i)?.epoch ?? 0) > epochOf(record.zxid);
   // An observer applies a DIFF only after its acknowledgement of NEWLEADER.
   const sync = past
-    .all('newLeaderAccepted')
+    .all('newLeaderAckSent')
     .filter(({ node, i }) => node === server && i <= row && i > (since?.frame.from ?? 0))
     .map(({ i }) => i)
     .concat(receiptOf(sought, server, 0, row)?.i ?? [])
@@ -77,7 +77,7 @@ function leftOver(sought: Sought, server: ProcessId, row: number, otherwise: Arg
   const { node: leader, data } = sync;
   const rightly = held([leader], stated('uncommitted', { leader, record }));
   const [got, applied] = [since, treeChange(sought, server, row)].map((change) => originOf(past, change));
-  const isAppliedAgain = applied !== undefined && applied.row.i > sync.i && applied.deed.kind !== 'delivered';
+  const isAppliedAgain = applied !== undefined && applied.row.i > sync.i && applied.deed.kind !== 'applied';
   const ofTree = isAppliedAgain && stated('applied', { server, record, origin: applied }, applied);
   const receipt = receiptOf(sought, server, sync.i, row);
   if (receipt?.peer === leader) {
@@ -143,7 +143,7 @@ export function replayed(past: Past, server: ProcessId, path: string, row: numbe
   const first = earlier ?? origin;
   // A transaction may only show what the last start has left out, such as the owner of an ephemeral znode.
   const start =
-    first && past.last('recovered', first.row.node, first.row.i, ({ data }) => data.historyLength > 0);
+    first && past.last('diskLoaded', first.row.node, first.row.i, ({ data }) => data.historyLength > 0);
   return broken(
     'replay',
     [earlier?.row.node ?? server, server],

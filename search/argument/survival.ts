@@ -120,7 +120,7 @@ function carried(committed: Committed, server: ProcessId, holders: Decision, lat
     return leadingTo(stored, lost(committed, server, lastRow, holders));
   }
   const kept = held([server], stated('stillHad', { server, record, epoch, promise }, promise));
-  const report = past.all('epochAccepted').find(({ i }) => i === promise.i);
+  const report = past.all('ackEpochSent').find(({ i }) => i === promise.i);
   return report === undefined ? [] : leadingTo([kept], elected(committed, report, later));
 }
 
@@ -137,7 +137,7 @@ function unappliedBy({ past, record }: Committed, { server, starts }: Term): Arg
 }
 
 /** The server still has the transaction. So either it has hidden that, or the leader was older, or only seemed to be as new. */
-function elected(committed: Committed, report: Row<'epochAccepted'>, later: Term): Argument {
+function elected(committed: Committed, report: Row<'ackEpochSent'>, later: Term): Argument {
   const { past, record, commit } = committed;
   const { node: server, i, data } = report;
   const { server: leader, starts } = later;
@@ -147,7 +147,7 @@ function elected(committed: Committed, report: Row<'epochAccepted'>, later: Term
   const own = { server: leader, epoch: starts.data.currentEpoch, zxid: starts.data.zxid };
   const isAhead = epoch > own.epoch || (epoch === own.epoch && theirs.zxid > own.zxid);
   if (isAhead) {
-    const since = past.last('roundStart', server, i)?.i ?? 0;
+    const since = past.last('roundStarted', server, i)?.i ?? 0;
     const vote = past.last('voteChanged', server, i, (one) => one.i > since);
     const { before, after, decidedBy = 'none' } = vote?.data ?? {};
     const origin =
@@ -185,7 +185,7 @@ function elected(committed: Committed, report: Row<'epochAccepted'>, later: Term
 
 /** @returns The vote of a leader for itself, if that had a higher epoch than its history. */
 function overstated(past: Past, { node: server, i }: Row<'leaderStarts'>): Statement | undefined {
-  const row = past.last('roundStart', server, i);
+  const row = past.last('roundStarted', server, i);
   const [epoch = 0, current] = [
     row?.data.vote?.peerEpoch,
     row && past.after(server, row.i).memory?.currentEpoch,

@@ -35,7 +35,7 @@ export interface Commit extends Decision {
 
 /** @returns In the order of their rows. A leader that no quorum has accepted has none. */
 export function termsOf(past: Past): readonly Term[] {
-  const alone = past.all('recovered').flatMap((row): readonly Term[] => {
+  const alone = past.all('diskLoaded').flatMap((row): readonly Term[] => {
     const { node: server, i } = row;
     const voters = past.after(server, i).memory?.voters;
     const term = {
@@ -64,9 +64,9 @@ function termFrom(past: Past, starts: Row<'leaderStarts'>): Term | null {
   const epoch = established?.data.epoch ?? past.all('epochProposed').find(isOwn)?.data.epoch;
   const voters = row && past.before(server, row.i).memory?.voters;
   if (row === undefined || epoch === undefined || voters === undefined) return null;
-  const acks = past.all('epochAcked').filter((one) => isOwn(one) && one.data.counted && one.i < row.i);
+  const acks = past.all('ackEpochReceived').filter((one) => isOwn(one) && one.data.counted && one.i < row.i);
   const counted = established?.data.voters ?? [...new Set([server, ...acks.map(({ data }) => data.learner)])];
-  const historyRow = (past.all('leaderActive').find(isOwn) ?? row).i;
+  const historyRow = (past.all('leaderEstablished').find(isOwn) ?? row).i;
   return { server, row, counted, voters, epoch, subject: { epoch }, starts, historyRow };
 }
 
@@ -76,10 +76,10 @@ export const termAt = (terms: readonly Term[], server: ProcessId, row: number): 
 
 /** @returns The first commit of a transaction; undefined if there is none. */
 export function commitOf(past: Past, terms: readonly Term[], record: LogRecord): Commit | undefined {
-  const isOwn = ({ data }: Row<'committed' | 'delivered'>): boolean => isSameRecord(data.record, record);
-  const ofHistory = past.all('leaderActive').find(({ node, i }) => inTree(past.after(node, i), record));
+  const isOwn = ({ data }: Row<'committed' | 'applied'>): boolean => isSameRecord(data.record, record);
+  const ofHistory = past.all('leaderEstablished').find(({ node, i }) => inTree(past.after(node, i), record));
   const ofStandalone = past
-    .all('delivered')
+    .all('applied')
     .find((one) => isOwn(one) && past.after(one.node, one.i).memory?.voters.isStandalone === true);
   const [row] = [past.all('committed').find(isOwn), ofHistory, ofStandalone]
     .filter((one) => one !== undefined)
@@ -112,13 +112,13 @@ export function ackBefore(
   server: ProcessId,
   { row, server: leader, subject, isOfHistory }: Omit<Decision, 'counted' | 'voters'>,
 ) {
-  const isOfLeader = ({ data }: Row<'acked' | 'newLeaderAccepted'>): boolean => data.leader === leader;
+  const isOfLeader = ({ data }: Row<'ackSent' | 'newLeaderAckSent'>): boolean => data.leader === leader;
   if (isOfHistory || 'epoch' in subject)
-    return server === leader ? undefined : past.last('newLeaderAccepted', server, row.i, isOfLeader);
+    return server === leader ? undefined : past.last('newLeaderAckSent', server, row.i, isOfLeader);
   const { zxid } = subject;
   return server === leader
     ? past.last('ackCounted', server, row.i, ({ data }) => data.learner === server && data.zxid === zxid)
-    : past.last('acked', server, row.i, (one) => isOfLeader(one) && one.data.zxid === zxid);
+    : past.last('ackSent', server, row.i, (one) => isOfLeader(one) && one.data.zxid === zxid);
 }
 
 export const isReconfig = ({ txn }: LogRecord): boolean =>

@@ -44,7 +44,7 @@ type Promised = { readonly leader: number; readonly epoch: number; readonly row:
 type Synced = { readonly sync: Row<'syncDecided'>; readonly record: LogRecord };
 export type Acked = Of & {
   readonly leader: number;
-  readonly ack: Row<'acked' | 'ackCounted' | 'newLeaderAccepted'> | undefined;
+  readonly ack: Row<'ackSent' | 'ackCounted' | 'newLeaderAckSent'> | undefined;
   readonly row: At;
 };
 
@@ -63,7 +63,7 @@ export const isByWeight = ({ voters: { active }, counted }: Decision): boolean =
 /** The deed is about this very transaction, so "got 1.3 when it logged 1.3" would say it twice. */
 export const isOwnDeed = ({ deed, isBefore }: Origin, zxid: number): boolean =>
   !isBefore &&
-  ((deed.kind === 'delivered' && deed.zxid === zxid) || (deed.kind === 'appended' && deed.zxid >= zxid));
+  ((deed.kind === 'applied' && deed.zxid === zxid) || (deed.kind === 'appended' && deed.zxid >= zxid));
 
 const byWeight = (decision: Decision): string => (isByWeight(decision) ? ' (a quorum by weight)' : '');
 const whole = (record: LogRecord): string =>
@@ -91,7 +91,7 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
       return 'it was killed';
     case 'exit':
       return 'it exited';
-    case 'recovered':
+    case 'diskLoaded':
       return isFirstStart ? 'it first started' : 'it restarted';
     case 'truncated':
       return `leader ${peer} made it truncate its log to ${id(deed)}`;
@@ -105,21 +105,21 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
       return `it saw a list of voters in ${deed.source === 'proposal' ? 'a proposal' : 'NEWLEADER'}`;
     case 'fastForwarded':
       return 'its role ended, and it applied the rest of its log';
-    case 'leaderActive':
+    case 'leaderEstablished':
       return `it was established as leader of epoch ${deed.epoch}`;
     case 'epochEstablished':
       return `it began epoch ${deed.epoch} as leader`;
     case 'epochProposed':
       return `it proposed epoch ${deed.epoch}`;
-    case 'delivered':
+    case 'applied':
       return `it applied ${id(deed)}`;
     case 'appended':
       return `it logged ${id(deed)}`;
     case 'snapshotTaken':
       return `it wrote snapshot ${id(deed)}`;
-    case 'newLeaderAccepted':
+    case 'newLeaderAckSent':
       return `it accepted ${deed.leader} as its leader`;
-    case 'epochAccepted':
+    case 'ackEpochSent':
       return `it promised epoch ${deed.epoch} to ${deed.leader}`;
     case 'leaderLost':
     case 'steppedDown':
@@ -136,13 +136,13 @@ const when = (origin: Origin): string =>
 
 const gotText = ({ record, origin }: Pick<About, 'record'> & From): string =>
   isOwnDeed(origin, record.zxid)
-    ? `${origin.deed.kind === 'delivered' ? 'applied' : 'logged'} ${id(record)} at ${at(origin.row)}`
+    ? `${origin.deed.kind === 'applied' ? 'applied' : 'logged'} ${id(record)} at ${at(origin.row)}`
     : `got ${id(record)} ${when(origin)}`;
 
 function ackText({ server, leader, ack, row }: Acked): string {
   if (ack === undefined)
     return `leader ${leader} relied on ${server === leader ? 'its own ACK' : `the ACK of ${server}`} at ${at(row)}`;
-  const what = ack.kind === 'newLeaderAccepted' ? `the history of leader ${leader}` : id(ack.data);
+  const what = ack.kind === 'newLeaderAckSent' ? `the history of leader ${leader}` : id(ack.data);
   return `${server} acknowledged ${what} at ${at(row)}`;
 }
 
@@ -307,7 +307,7 @@ export const english = {
   keptZxid: ({ sync }: Pick<Synced, 'sync'>) =>
     `${sync.data.learner} got an empty DIFF from leader ${sync.node} at ${at(sync)}, which left it at ${zxidAsPair(sync.data.peerZxid)}.`,
   gotValue: (p: Of & From & { field: 'peerEpoch' | 'zxid'; value: number }) =>
-    p.origin.deed.kind === 'delivered' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
+    p.origin.deed.kind === 'applied' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
       ? `${p.server} applied ${whole(p.origin.deed.record)} at ${at(p.origin.row)}.`
       : `${p.server} ${p.origin.isFirstStart ? 'read' : 'got'} ${p.field === 'zxid' ? `zxid ${zxidAsPair(p.value)}` : `epoch ${p.value}`}${p.origin.isFirstStart ? ' from its disk' : ''} ${when(p.origin)}.`,
   handedOver: (p: Of & { row: At }) =>

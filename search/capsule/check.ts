@@ -23,6 +23,7 @@ import { ASSERTION } from '../../scenarios/run/failure.ts';
 import { FINDING_MAX } from '../../scenarios/run/ownFinding.ts';
 import type { Mistake } from '../../scenarios/text/mistakes/mistakes.ts';
 import { type Capsule, CAPSULE_VERSION, castOfRun, type RecordedDecision } from './capsule.ts';
+import { withCurrentNames } from '../../scenarios/story/oldNames.ts';
 import { readLine } from './lines.ts';
 
 type Keyed = Readonly<Record<string, unknown>>;
@@ -95,7 +96,7 @@ type Lacking = { readonly [Key in Derived]: Capsule[Key] | undefined };
  * @throws ScenarioError at the first mistake, without its position.
  */
 export function checkCapsule(value: unknown, mayLack: readonly string[] = []): Checked {
-  const document = checkVersion(value);
+  const document = withCurrentNames(checkVersion(value));
   const known = [...Object.keys(shapes), 'story', 'run'];
   checkShape(record(Object.fromEntries(known.map((key) => [key, anything]))), namesOf(document), []);
   const missing = known.find(

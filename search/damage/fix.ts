@@ -1,6 +1,5 @@
 /** The bug behind a violation, and the settings with which the same story runs without it. */
 import { originOf } from '../../model/bugs/affected.ts';
-import { variantMeant } from '../../model/bugs/variants.ts';
 import { bugRecords } from '../../model/index.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import type { BugBehind } from './damageView.ts';
@@ -17,9 +16,9 @@ export function fixOf({ run }: ResolvedScenario, mistake: Mistake | null): Fix |
   const { variants, release, servers } = run.ensemble;
   const { known, switchedOn } = mistake;
   const off = known === null ? switchedOn : known.fixedIn === null ? known.names : [];
-  const left = { variants: variants.filter((name) => !off.includes(variantMeant(name))).join() };
+  const left = { variants: variants.filter((name) => !off.includes(name)).join() };
   if (known === null) {
-    const names = switchedOn.map(variantMeant).flatMap((name) => {
+    const names = switchedOn.flatMap((name) => {
       const ids = bugRecords.find((bug) => bug.name === name)?.jiraIds ?? [];
       return ids.length === 0 || originOf(name)?.kind === 'invented' ? [name] : ids;
     });
@@ -30,7 +29,7 @@ export function fixOf({ run }: ResolvedScenario, mistake: Mistake | null): Fix |
   if (fixedIn !== null)
     return { bug: { names, release: own, fix: { release: fixedIn } }, settings: { release: fixedIn } };
   const settings = {
-    ...(variants.some((name) => off.includes(variantMeant(name))) && left),
+    ...(variants.some((name) => off.includes(name)) && left),
     ...(run.ensemble.bugs === 'as-released' && { bugs: 'fixed' }),
   };
   return { bug: { names, release: own, fix: 'open' }, settings };

@@ -15,7 +15,6 @@ import {
   verbsBehind,
   withFixOf,
 } from '../../scenarios/run/knownBug.ts';
-import { variantMeant } from '../../model/bugs/variants.ts';
 import { breaksAny } from '../../scenarios/run/symptoms.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { checkingOnly, UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
@@ -44,7 +43,7 @@ export const EVENTS_MAX = 300_000;
 /** @returns Null if no bug is behind them, or if a fault of a disk causes one of them without any bug of the release. */
 export function suspectsFor(run: RunDescription, effects: Effects, budget: Budget): Blamed | null {
   const blamed = bugsBehind(run, effects, budget);
-  const named = run.ensemble.variants.map(variantMeant);
+  const named = run.ensemble.variants;
   if (blamed === null || blamed.variants.some((name) => named.includes(name))) return blamed;
   return effects.names.some((name) => verbsBehind(run, name, budget).length > 0) ? null : blamed;
 }
@@ -52,7 +51,7 @@ export function suspectsFor(run: RunDescription, effects: Effects, budget: Budge
 export function mistakeOf(blamed: Blamed, { ensemble }: RunDescription): Mistake {
   const known = knownOf(blamed);
   const switchedOn = known === null ? namesOf(blamed) : [];
-  const ofRelease = switchedOn.filter((name) => !ensemble.variants.map(variantMeant).includes(name));
+  const ofRelease = switchedOn.filter((name) => !ensemble.variants.includes(name));
   return { known, switchedOn, ...(ofRelease.length > 0 && { ofRelease }) };
 }
 

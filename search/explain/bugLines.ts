@@ -60,7 +60,7 @@ export function bugLinesOf(
   const extra = mostTelling(only(ownNow, fixedNow));
   const now = extra ?? decision ?? ownNow[0];
   // A fix that comes late may stumble over what the bug has left. A fixed server would not.
-  const others = only(fixedNow, ownNow).filter(({ id }) => id !== 'line.badState');
+  const others = only(fixedNow, ownNow).filter(({ id }) => id !== 'line.protocolViolation');
   const decided = others.filter(({ weight }) => weight === 'key');
   const instead =
     (decided.length > 0 ? decided : others).find(({ id }) => id === now?.id) ?? mostTelling(others);

@@ -27,9 +27,7 @@ export function clientFaultLines(story: Scenario): readonly Line[] {
     const { client, operation, path, proposal, reply } = write;
     if (reply !== null || proposal === null || !log.isApplied(write)) return [];
     const { zxid } = proposal;
-    const row = rows.find(
-      ({ kind, data }) => kind === 'delivered' && (data as { zxid: number }).zxid === zxid,
-    );
+    const row = rows.find(({ kind, data }) => kind === 'applied' && (data as { zxid: number }).zxid === zxid);
     const [change] = log.changesOf(write);
     const params = {
       client,

@@ -279,7 +279,7 @@ function lastingExits(rows: readonly TraceRow[]): readonly number[] {
   const ends = new Map<number, TraceRow>();
   for (const row of rows) {
     if (row.kind === 'start') ends.delete(row.node);
-    else if (['bootRefused', 'exit'].includes(row.kind) && !ends.has(row.node)) ends.set(row.node, row);
+    else if (['startRefused', 'exit'].includes(row.kind) && !ends.has(row.node)) ends.set(row.node, row);
   }
   return [...ends.values()].map(({ i }) => i);
 }

@@ -108,7 +108,7 @@ function lossesIn(
   const running = new Set<number>();
   let allDownUs = -1;
   for (const row of rows) {
-    if (row.kind === 'recovered') running.add(row.node);
+    if (row.kind === 'diskLoaded') running.add(row.node);
     if (['kill', 'powerOff', 'exit'].includes(row.kind) && running.delete(row.node) && running.size === 0)
       allDownUs = row.t;
     noteRequests(view, seenIn(row));

@@ -17,14 +17,14 @@ import { isDisturbance } from './disturbances.ts';
 /** Steps of a server on its way to a leader, and with it. */
 const STANDING: ReadonlySet<string> = new Set([
   'line.asksAgain',
-  'line.bootRefused',
+  'line.startRefused',
   'line.elected',
   'line.epochEstablished',
   'line.epochRefused',
   'line.exited',
   'line.joined',
-  'line.leaderActive',
-  'line.learnerActive',
+  'line.leaderEstablished',
+  'line.learnerReady',
   'line.roundStarted',
   'line.started',
   'line.steppedDown',

@@ -12,13 +12,13 @@ import type { Line } from '../../scenarios/run/narration/line.ts';
  *   replaced what is on the disk.
  */
 export function stateOrigins(rows: readonly TraceRow[], decisions: readonly number[]): readonly number[] {
-  const changes = rows.filter((row) => row.kind === 'recovered' || rewritesDisk(row));
+  const changes = rows.filter((row) => row.kind === 'diskLoaded' || rewritesDisk(row));
   return decisions.flatMap((decision) => {
     const own = changes.filter(({ i, node }) => i < decision && node === rows[decision]?.node);
     const rewrite = own.findLast(rewritesDisk)?.i ?? -1;
     const restart =
       own
-        .filter(({ kind }) => kind === 'recovered')
+        .filter(({ kind }) => kind === 'diskLoaded')
         .slice(1)
         .at(-1)?.i ?? -1;
     return [rewrite, restart > rewrite ? restart : -1].filter((row) => row >= 0);

@@ -78,10 +78,10 @@ function concerns(
     case 'proposed':
     case 'committed':
       return (data as Of<'proposed' | 'committed'>).record.zxid === zxid;
-    case 'acked':
+    case 'ackSent':
       return (
         (isAbout(property, 'loss') || isOwn({ property }) || parties.includes(node)) &&
-        (data as Of<'acked'>).zxid === zxid
+        (data as Of<'ackSent'>).zxid === zxid
       );
     default:
       return (isAboutAnswers(property) || isOwn({ property })) && isReplyAt({ kind, data }, zxid);

@@ -10,4 +10,4 @@ export const checked: readonly Property<ZabProcess>[] = propertyRecords
   .map((record) => propertyOf({ ...record, guards: undefined }));
 
 /** Place of the one property that looks at the states of all servers, and not only of that at which something happens. */
-export const LOOKS_AT_ALL = checked.findIndex(({ name }) => name === 'one backed leader');
+export const LOOKS_AT_ALL = checked.findIndex(({ name }) => name === 'one elected leader per round');

@@ -106,7 +106,7 @@ const OF_CLIENTS = [
 ];
 
 /** At these, a server has just changed its disk in a way that takes several operations. */
-const OF_DISKS = ['snapshotTaken', '2nd snapshotTaken', 'truncated', 'databaseReplaced', 'newLeaderAccepted'];
+const OF_DISKS = ['snapshotTaken', '2nd snapshotTaken', 'truncated', 'databaseReplaced', 'newLeaderAckSent'];
 
 /** Follows a rare event with what would show a mistake in it: requests of its client, or a power failure of its server. A stream of its own. */
 export function drawFollowUps({ ids, swarm }: DisturbanceContext, seed: string): readonly AuthoredStep[] {

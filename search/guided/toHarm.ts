@@ -117,7 +117,7 @@ function wayTo(
     isEnd,
     noteworthy(seen, on) {
       for (const { kind, process, atUs, data } of seen) {
-        if (kind === 'leaderActive') leaders.set(process, on.point(process));
+        if (kind === 'leaderEstablished') leaders.set(process, on.point(process));
         const since = kind === 'proposed' ? leaders.get(process) : undefined;
         if (since !== undefined)
           proposals.set((data as { readonly record: LogRecord }).record.zxid, {

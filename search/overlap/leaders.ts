@@ -47,7 +47,7 @@ interface Ghost {
 
 const CHANGES = [
   'stateChanged',
-  'leaderActive',
+  'leaderEstablished',
   'steppedDown',
   'kill',
   'powerOff',
@@ -98,7 +98,7 @@ function noteChange(
   { kind, process, atUs, row, data }: SeenObservation,
   states: ZabStates,
 ): void {
-  if (kind === 'leaderActive') ghost.establishedUs = { ...ghost.establishedUs, [process]: atUs };
+  if (kind === 'leaderEstablished') ghost.establishedUs = { ...ghost.establishedUs, [process]: atUs };
   else if (kind === 'stateChanged' && (data as { readonly to: string }).to === 'LOOKING')
     ghost.lookingUs = { ...ghost.lookingUs, [process]: atUs };
   const leading = states.ids.filter((id) => serverAt(states, id)?.role.kind === 'leading');

@@ -126,7 +126,7 @@ function withClients(story: Scenario, plan: Plan): Scenario {
       : { when, ...(waitUs > 0 && { wait: duration(waitUs) }) };
     return actions.map((action): AuthoredStep => ({ ...moment, ...action, optional: true }));
   };
-  const established = { event: 'leaderActive', epoch: rivals.newer.epoch };
+  const established = { event: 'leaderEstablished', epoch: rivals.newer.epoch };
   const begun = [
     ...story.steps,
     ...before,

@@ -3,7 +3,7 @@ import { type Zxid, zxidAsPair } from '../../model/index.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
-import { eventFields, plainNameOf } from '../../scenarios/story/words/events.ts';
+import { eventFields } from '../../scenarios/story/words/events.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { knownUs } from './moments.ts';
 import { occurrenceText } from './occurrenceText.ts';
@@ -146,16 +146,16 @@ function* behindPartition(search: Search, index: number): Iterable<Scenario> {
 /** The events that a race may be tied to, the most telling first, with the fields that say which one is meant. */
 const EVENTS: Readonly<Record<string, readonly string[]>> = {
   committed: ['zxid'],
-  leaderActive: ['epoch'],
+  leaderEstablished: ['epoch'],
   configurationActivated: ['version'],
   configurationWritten: ['file', 'version'],
   logSynced: ['zxid'],
   appended: ['zxid'],
-  learnerActive: ['epoch'],
-  newLeaderAccepted: ['epoch'],
+  learnerReady: ['epoch'],
+  newLeaderAckSent: ['epoch'],
   syncDecided: ['learner', 'zxid'],
   epochEstablished: ['epoch'],
-  epochAccepted: ['epoch'],
+  ackEpochSent: ['epoch'],
   stateChanged: ['to'],
 };
 const WITHIN_US = 300_000;
@@ -184,7 +184,7 @@ export function* tied(search: Search, index: number): Iterable<Scenario> {
         key,
         eventFields(kind)[key] === 'zxid' ? zxidAsPair(data[key] as Zxid) : data[key],
       ]);
-      const event = { event: plainNameOf(kind), nth, ...(same.length > 1 && { by: one.process }) };
+      const event = { event: kind, nth, ...(same.length > 1 && { by: one.process }) };
       yield put({ after: occurrenceText(changed(event, Object.fromEntries(fields))) });
     }
   }

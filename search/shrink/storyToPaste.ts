@@ -16,7 +16,6 @@ import { knownUs } from './moments.ts';
 import { observeRun } from './observedRun.ts';
 import { actionIn, changed, momentIn, stepOf, withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
 import { withoutClaims } from './shrink.ts';
-import { withShownNames } from '../../scenarios/story/words/shownNames.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { asWritten, isOfRoll, originOf } from '../../scenarios/story/origin.ts';
@@ -89,7 +88,7 @@ export const storyLines = (story: Scenario): readonly string[] =>
   );
 
 function linesOf(story: Scenario, order: readonly number[], kept: number): readonly string[] {
-  const shown = withShownNames(story).steps;
+  const shown = story.steps;
   const written = writeSteps({ steps: order.flatMap((index) => shown[index] ?? []) });
   const places = [...order];
   // The first line of a step gets the mark: a later one may be part of a zoo.cfg.

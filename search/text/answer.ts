@@ -1,6 +1,5 @@
 /** Under which added faults a story of the user fails: English. */
 import { consequences } from '../../model/properties/catalogue.ts';
-import { propertyTitle } from '../../model/properties/titles.ts';
 import { list } from '../../scenarios/text/format.ts';
 import { causes as whatHappens, type FaultName } from '../../scenarios/text/narration/faults.ts';
 
@@ -55,7 +54,7 @@ export const answerInEnglish = {
     hasRequests: boolean;
     hasMore?: boolean;
   }) => {
-    const harm = consequences[p.property] ?? `"${propertyTitle(p.property)}" is violated`;
+    const harm = consequences[p.property] ?? `"${p.property}" is violated`;
     if (p.causes.length > 0)
       return `${harm} if ${byPlace(p.causes, { what: whatOf, when: whenOf }, (times) =>
         times === 2 ? ' twice' : ` ${times} times`,

@@ -127,7 +127,7 @@ it('a violated property has its time and its sentence', async () => {
   );
   const [failure] = document.checked[0]?.failures ?? [];
   expect(failure).toMatchObject({
-    name: 'acknowledged is synced',
+    name: 'proposals are synced before their ACK',
     explanation: {
       at: '1.004 s',
       sentence: 'A server acknowledges a proposal only after it is synced to its disk.',

@@ -6,7 +6,7 @@ steps:
   - { at: 0s, start: [2, 3] }
   - { at: 2s, write: { path: /x, value: '1', through: 3 } }
   - { at: 4s, start: 1 }
-  - { after: learnerActive by 1, wait: 5ms, powerOff: 1, unsynced: lost }
+  - { after: learnerReady by 1, wait: 5ms, powerOff: 1, unsynced: lost }
   - { at: 6s, partition: [[1], [2, 3]] }
   - { at: 7s, start: 1 }
 expect:

@@ -5,7 +5,7 @@ disk: { sync: 1ms }
 steps:
   - { at: 0s, slowDisk: 2, latency: 300ms, operations: [sync] }
   - { at: 0s, start: [2, 3] }
-  - { after: leaderActive, kill: 3 }
-  - { after: leaderActive, powerOff: 2, for: 1s }
-  - { after: leaderActive, start: 1 }
+  - { after: leaderEstablished, kill: 3 }
+  - { after: leaderEstablished, powerOff: 2, for: 1s }
+  - { after: leaderEstablished, start: 1 }
 until: 20s

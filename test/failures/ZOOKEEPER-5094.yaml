@@ -6,7 +6,7 @@ steps:
   - { after: committed by 3 with zxid 1.2, wait: 0ms, kill: 1 }
   - { after: committed by 3 with zxid 1.2, wait: 1ms, start: 1 }
   - { at: 1.9s, hold: [3, 1], message: { type: newLeader }, as: late }
-  - { after: delivered by 1 with zxid 1.2, wait: 1ms, reset: [1, 3], optional: true }
+  - { after: applied by 1 with zxid 1.2, wait: 1ms, reset: [1, 3], optional: true }
   - { at: 8s, write: { path: /y, value: '2', through: 3, session: kept } }
   - { at: 12s, kill: 1 }
   - { at: 13s, start: 1 }

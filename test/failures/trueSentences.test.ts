@@ -49,7 +49,7 @@ const claims: readonly (readonly [RegExp, Claim])[] = [
       p.voters.every(
         (id) =>
           id === p.server ||
-          dataOf(past, 'epochAccepted').some((one) => one.node === id && one.epoch >= p.epoch),
+          dataOf(past, 'ackEpochSent').some((one) => one.node === id && one.epoch >= p.epoch),
       ),
   ],
   [

@@ -30,7 +30,7 @@ function leaderAfter(dialBlocks: ReleaseRules['dialBlocks'], isDead: boolean): n
     },
   });
   while (run.step(60_000_000)) {
-    const active = run.world.seen.find(({ kind }) => kind === 'leaderActive');
+    const active = run.world.seen.find(({ kind }) => kind === 'leaderEstablished');
     if (active !== undefined) return active.atUs / 1_000_000;
   }
   return Number.POSITIVE_INFINITY;

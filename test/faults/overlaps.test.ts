@@ -192,7 +192,7 @@ describe('two faults on one thing', () => {
 
   it('a triggered fault ends in its time, although other servers have settled', () => {
     const run = beginRun(
-      resolved({ after: 'leaderActive', wait: '5s', kill: 1, for: '5s' }, { at: '7s', settle: [2, 3] }),
+      resolved({ after: 'leaderEstablished', wait: '5s', kill: 1, for: '5s' }, { at: '7s', settle: [2, 3] }),
     );
     run.advance(11_000_000);
     expect(run.world.isUp(1)).toBe(true);

@@ -20,7 +20,7 @@ export function resultOf(story: Scenario) {
     all('bindFailed').filter(({ node, data }) => node === id && (data as { port: string }).port === port)
       .length;
   const without = exits.length > 0 ? 'exits' : failures('quorum', 3) > 1 ? 'loops' : 'waits';
-  const outcome = all('leaderActive').length > 0 ? 'serves' : without;
+  const outcome = all('leaderEstablished').length > 0 ? 'serves' : without;
   return {
     outcome,
     exits,

@@ -8,7 +8,7 @@ const storyOf = (steps: Steps, more: Partial<Scenario['ensemble']> = {}): Scenar
   ({ zablab: 2, ensemble: { servers: 2, tickTime: 200, ...more }, steps, until: '4s' }) as Scenario;
 
 const START = { at: '0s', start: 'all' } as const;
-const CUT = { after: 'learnerActive', partition: [[1], [2]], for: '2s' } as const;
+const CUT = { after: 'learnerReady', partition: [[1], [2]], for: '2s' } as const;
 
 export interface Sabotage {
   readonly spoilt: Scenario;
@@ -26,26 +26,26 @@ export const sabotages = {
     named: /no server was started/,
   },
   'all die': {
-    spoilt: storyOf([START, { after: 'learnerActive', kill: 'all' }]),
-    sound: storyOf([START, { after: 'learnerActive', kill: 'all', for: '10ms' }]),
+    spoilt: storyOf([START, { after: 'learnerReady', kill: 'all' }]),
+    sound: storyOf([START, { after: 'learnerReady', kill: 'all', for: '10ms' }]),
     code: 3,
     named: /no server runs at the end/,
   },
   'a trigger never fires': {
-    spoilt: storyOf([START, { after: '500th leaderActive', restart: 1 }]),
-    sound: storyOf([START, { after: 'leaderActive', restart: 1 }]),
+    spoilt: storyOf([START, { after: '500th leaderEstablished', restart: 1 }]),
+    sound: storyOf([START, { after: 'leaderEstablished', restart: 1 }]),
     code: 3,
-    named: /500th leaderActive.*never happened/s,
+    named: /500th leaderEstablished.*never happened/s,
   },
   'the run ends early': {
-    spoilt: storyOf([START, { after: 'leaderActive', wait: '5h', restart: 1 }]),
-    sound: storyOf([START, { after: 'leaderActive', wait: '1ms', restart: 1 }]),
+    spoilt: storyOf([START, { after: 'leaderEstablished', wait: '5h', restart: 1 }]),
+    sound: storyOf([START, { after: 'leaderEstablished', wait: '1ms', restart: 1 }]),
     code: 3,
     named: /wait: 5h.*never happened/s,
   },
   'each request is refused': {
-    spoilt: storyOf([START, { after: 'learnerActive', create: { path: '/no/parent' } }]),
-    sound: storyOf([START, { after: 'learnerActive', create: { path: '/parent' } }]),
+    spoilt: storyOf([START, { after: 'learnerReady', create: { path: '/no/parent' } }]),
+    sound: storyOf([START, { after: 'learnerReady', create: { path: '/parent' } }]),
     code: 3,
     named: /refused with NONODE/,
   },

@@ -75,7 +75,7 @@ export const groups: readonly Group[] = [
     },
   },
   {
-    property: 'honest tally',
+    property: 'counted votes were cast',
     story: story(3, 0, [], short),
     mistakes: {
       'a majority is one too large': [
@@ -87,7 +87,7 @@ export const groups: readonly Group[] = [
     },
   },
   {
-    property: 'honest tally',
+    property: 'counted votes were cast',
     story: story(3, 0, [atMs(100, starts(3))], short),
     mistakes: {
       'the last wait ignores a better vote': [

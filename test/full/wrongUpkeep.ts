@@ -87,7 +87,7 @@ export const upkeepGroups: readonly Group[] = [
     },
   },
   {
-    property: 'honest tally',
+    property: 'counted votes were cast',
     story: story(3, 0, [atMs(1_000, kill(3)), atMs(1_000, kill(2)), atMs(1_500, starts(2))], short),
     mistakes: {
       'a new round keeps the old votes': [

@@ -9,12 +9,12 @@ import { named, played, storyOf, write } from './playedAsReal.ts';
 
 describe('a follower that loses its leader during a sync of its log', () => {
   it.each(['3.7.2', '3.8.0', '3.8.6'])('never logs its queue in %s (ZOOKEEPER-4409)', (release) => {
-    const { unmet, logOf } = played(named('log-writer-dies'), { release });
+    const { unmet, logOf } = played(named('zookeeper-4409'), { release });
     expect([unmet, logOf(1)]).toEqual([0, ['1.1', '1.2', '1.3', '1.6']]);
   });
 
   it.each(['3.6.4', '3.9.3', '3.9.5'])('logs it in %s', (release) => {
-    const { violated, logOf } = played(named('log-writer-dies'), { release });
+    const { violated, logOf } = played(named('zookeeper-4409'), { release });
     expect([violated, logOf(1)]).toEqual([[], ['1.1', '1.2', '1.3', '1.4', '1.5', '1.6']]);
   });
 });
@@ -43,7 +43,7 @@ describe('a write of the log that fails', () => {
 
   it.each(['as-released', 'fixed'])('is tried again when the role ends, with bugs %s', (bugs) => {
     const { violated, logOf, of } = played(full('50ms'), { bugs });
-    expect([violated, logOf(1), of('bootRefused', 1)]).toEqual([[], whole, []]);
+    expect([violated, logOf(1), of('startRefused', 1)]).toEqual([[], whole, []]);
   });
 
   it('is written with the next record if the release does not stop its log writer', () => {
@@ -58,7 +58,7 @@ describe('a write of the log that fails', () => {
   it('loses what was queued after it', () => {
     const { logOf, of } = played(named('full-disk-leaves-gap'));
     expect(logOf(1)).toEqual(['1.1', '1.2', '1.3', '1.5']);
-    expect(of('bootRefused', 1)).toMatchObject([{ reason: 'logGap' }]);
+    expect(of('startRefused', 1)).toMatchObject([{ reason: 'logGap' }]);
   });
 
   it.each([
@@ -81,13 +81,13 @@ describe('an empty file of the log', () => {
   it.each(['3.4.14', '3.8.0', '3.8.6'])('stops %s, also after a restart (ZOOKEEPER-2332)', (release) => {
     const { of } = played(named('empty-log-after-full-disk'), { release });
     expect(of('logUnreadable', 1)).toHaveLength(1);
-    expect(of('learnerActive', 1)).toHaveLength(1);
-    expect(of('bootRefused', 1)).toMatchObject([{ reason: 'logEmpty' }]);
+    expect(of('learnerReady', 1)).toHaveLength(1);
+    expect(of('startRefused', 1)).toMatchObject([{ reason: 'logEmpty' }]);
   });
 
   it('does not stop 3.9.3', () => {
     const { of } = played(named('empty-log-after-full-disk'), { release: '3.9.3' });
-    expect([of('logUnreadable', 1), of('bootRefused', 1)]).toEqual([[], []]);
+    expect([of('logUnreadable', 1), of('startRefused', 1)]).toEqual([[], []]);
   });
 
   it('is deleted by an upgrade', () => {
@@ -96,7 +96,7 @@ describe('an empty file of the log', () => {
       ...story,
       steps: [...story.steps, { at: '3s', start: 1, release: '3.9.5' }],
     } as Scenario;
-    expect(played(upgraded).of('learnerActive', 1)).toHaveLength(2);
+    expect(played(upgraded).of('learnerReady', 1)).toHaveLength(2);
   });
 });
 
@@ -113,7 +113,7 @@ describe('a file that is renamed into place', () => {
     const crash = [slow('0.1s', 2), { at: '0.25s', [fault]: 2 }, { at: '0.26s', start: 2 }];
     const { of } = played(storyOf({}, '2s', ...crash));
     expect(of('epochProposed', 3)[0]?.t).toBeLessThan(250_000);
-    expect(of('recovered', 2).at(-1)).toMatchObject({ t: 260_000, acceptedEpoch: 0 });
+    expect(of('diskLoaded', 2).at(-1)).toMatchObject({ t: 260_000, acceptedEpoch: 0 });
   });
 
   it('has the old configuration after a kill during its sync', () => {
@@ -133,8 +133,8 @@ describe('a file that is renamed into place', () => {
       restart: 1,
     });
     const { of } = played(story);
-    expect(of('bootRefused', 1)).toMatchObject(refusals);
-    expect(of('recovered', 1).at(-1)).toMatchObject({ currentEpoch: refusals.length === 0 ? 1 : 0 });
+    expect(of('startRefused', 1)).toMatchObject(refusals);
+    expect(of('diskLoaded', 1).at(-1)).toMatchObject({ currentEpoch: refusals.length === 0 ? 1 : 0 });
   });
 
   it('keeps a leader from pinging while it is a configuration, so that its followers leave', () => {
@@ -180,7 +180,7 @@ describe('a file that is renamed into place', () => {
 
 it('containers are checked a minute after the leader began to serve', () => {
   const { of } = played(named('containers'));
-  const sinceUs = given(of('leaderActive', 3)[0]).t;
+  const sinceUs = given(of('leaderEstablished', 3)[0]).t;
   const deletion = given(of('proposed', 3).find(({ t }) => t > 55_000_000));
   expect(deletion.t - sinceUs).toBeGreaterThanOrEqual(60_000_000);
   expect(deletion.t - sinceUs).toBeLessThan(60_001_000);
@@ -234,7 +234,7 @@ describe('a server whose log writer has failed', () => {
       ...story,
       ensemble: { ...ensemble, release, ...fixes },
     } as Scenario);
-    expect(violated.includes('acknowledged is synced')).toBe(isLost);
+    expect(violated.includes('proposals are synced before their ACK')).toBe(isLost);
   });
 });
 

@@ -42,7 +42,7 @@ const empty = snapshotAt(0, 0);
 const z = (counter: number): number => makeZxid(1, counter);
 const historyOf = ({ self }: Talk): readonly string[] =>
   [...self.database.tree.history].map(({ zxid }) => zxidAsPair(zxid));
-const refusalOf = (talk: Talk): string | undefined => talk.said('bootRefused')[0]?.reason;
+const refusalOf = (talk: Talk): string | undefined => talk.said('startRefused')[0]?.reason;
 
 describe('a fresh server', () => {
   it('writes an empty snapshot and epochs of 0, and is at zxid 0', () => {
@@ -53,7 +53,7 @@ describe('a fresh server', () => {
       'write acceptedEpoch 0',
       'sync',
     ]);
-    expect(talk.said('recovered')).toMatchObject([
+    expect(talk.said('diskLoaded')).toMatchObject([
       { snapshot: 0, replayed: 0, zxid: 0, currentEpoch: 0, acceptedEpoch: 0, historyLength: 0 },
     ]);
   });
@@ -124,7 +124,7 @@ describe('recovery', () => {
       files: { ...empty, ...snapshotAt(z(2), 2) },
       cells: { currentEpoch: 1, acceptedEpoch: 1 },
     });
-    expect(talk.said('recovered')).toMatchObject([
+    expect(talk.said('diskLoaded')).toMatchObject([
       { snapshot: z(2), replayed: 1, zxid: z(3), historyLength: 3 },
     ]);
     expect(talk.self.database.committedLog.records.length).toBe(1);
@@ -147,7 +147,7 @@ describe('recovery', () => {
       unreadableFiles: [snapshotFile(z(2))],
       cells: { currentEpoch: 1, acceptedEpoch: 1 },
     });
-    expect(talk.said('recovered')).toMatchObject([{ snapshot: 0, replayed: 2, zxid: z(2) }]);
+    expect(talk.said('diskLoaded')).toMatchObject([{ snapshot: 0, replayed: 2, zxid: z(2) }]);
   });
 
   it('makes an epoch file that is missing from the last zxid, and keeps the other', () => {
@@ -260,8 +260,8 @@ describe('in a world', () => {
       ...startsInTurn(3, 0),
       at(2_000, { kind: 'restart', process: 1 }),
     ]).until(4_000);
-    expect(story.said(1, 'recovered')[1]).toMatchObject({ currentEpoch: 1, acceptedEpoch: 1, zxid: 0 });
-    expect(story.said(1, 'roundStart').map(({ round }) => round)).toEqual([1, 1]);
+    expect(story.said(1, 'diskLoaded')[1]).toMatchObject({ currentEpoch: 1, acceptedEpoch: 1, zxid: 0 });
+    expect(story.said(1, 'roundStarted').map(({ round }) => round)).toEqual([1, 1]);
     expect(story.states[0]).toBe('FOLLOWING');
   });
 
@@ -274,8 +274,8 @@ describe('in a world', () => {
       at(100, { kind: 'disk', process: 1, disk: { kind: 'flip', what: { record } } }),
       at(200, { kind: 'restart', process: 1 }),
     ]).until(300);
-    expect(story.said(1, 'recovered')).toMatchObject([{ replayed: 3 }]);
-    expect(story.said(1, 'bootRefused')).toMatchObject([{ reason: 'logCorrupt' }]);
+    expect(story.said(1, 'diskLoaded')).toMatchObject([{ replayed: 3 }]);
+    expect(story.said(1, 'startRefused')).toMatchObject([{ reason: 'logCorrupt' }]);
     expect(story.server(1)).toBeNull();
   });
 });

@@ -99,7 +99,7 @@ describe('processAck', () => {
     expect(leaderOf(talk).proposals).toMatchObject({ lastCommitted: z(1), outstanding: [] });
     expect(leaderOf(talk).proposals.toBeApplied.toJSON()).toMatchObject([{ zxid: z(1) }]);
     talk.takes('commit');
-    expect(talk.said('delivered')).toMatchObject([{ zxid: z(1), at: 0 }]);
+    expect(talk.said('applied')).toMatchObject([{ zxid: z(1), at: 0 }]);
     expect(leaderOf(talk).proposals.toBeApplied).toHaveLength(0);
   });
 
@@ -149,13 +149,13 @@ describe('processAck', () => {
   it('ignores a late ACK, one with nothing outstanding, and one that begins an epoch', () => {
     const talk = acks(acks(proposes(leading(), 2), 1, z(1)), 2, z(1));
     for (const late of [z(1), z(0)]) acks(talk, 2, late);
-    expect([talk.said('ackCounted'), talk.said('badState')]).toEqual([[], []]);
+    expect([talk.said('ackCounted'), talk.said('protocolViolation')]).toEqual([[], []]);
     acks(acks(talk, 1, z(2)), 2, z(2));
-    expect(acks(talk, 1, z(9)).said('badState')).toEqual([]);
+    expect(acks(talk, 1, z(9)).said('protocolViolation')).toEqual([]);
   });
 
   it('warns of an ACK for what it has not proposed', () => {
-    expect(acks(proposes(leading()), 1, z(7)).said('badState')).toMatchObject([
+    expect(acks(proposes(leading()), 1, z(7)).said('protocolViolation')).toMatchObject([
       { what: 'ackUnknown', peer: 1, zxid: z(7), expected: z(1) },
     ]);
   });

@@ -64,7 +64,7 @@ describe('a follower', () => {
     const talk = leaderSays(servingFollower(three), proposalOf(txn(1, 1)), commitOf(txn(1, 1))).takes(
       'commit',
     );
-    expect([talk.said('delivered'), talk.self.log.length]).toMatchObject([
+    expect([talk.said('applied'), talk.self.log.length]).toMatchObject([
       [{ zxid: makeZxid(1, 1), at: 0 }],
       0,
     ]);
@@ -73,19 +73,19 @@ describe('a follower', () => {
 
   it('warns of a proposal that is not the next, and takes it', () => {
     const talk = leaderSays(servingFollower(three), proposalOf(txn(1, 1)), proposalOf(txn(1, 3)));
-    expect(talk.said('badState')).toMatchObject([
+    expect(talk.said('protocolViolation')).toMatchObject([
       { what: 'proposalGap', zxid: makeZxid(1, 3), expected: makeZxid(1, 2) },
     ]);
     expect(pendingOf(talk)).toEqual(['1.1', '1.3']);
   });
 
   it('takes whatever comes first on a connection', () => {
-    expect(leaderSays(servingFollower(three), proposalOf(txn(1, 5))).said('badState')).toEqual([]);
+    expect(leaderSays(servingFollower(three), proposalOf(txn(1, 5))).said('protocolViolation')).toEqual([]);
   });
 
   it('ignores a COMMIT with nothing pending', () => {
     const talk = leaderSays(servingFollower(three), commitOf(txn(1, 1)));
-    expect([talk.said('badState'), learnerOf(talk).stage.kind]).toMatchObject([
+    expect([talk.said('protocolViolation'), learnerOf(talk).stage.kind]).toMatchObject([
       [{ what: 'commitWithoutProposal' }],
       'broadcasting',
     ]);
@@ -93,7 +93,7 @@ describe('a follower', () => {
 
   it('ends its process with code 12 at a COMMIT of another than the oldest', () => {
     const talk = leaderSays(servingFollower(three), ...txns(1, 1, 2).map(proposalOf), commitOf(txn(1, 2)));
-    expect([talk.said('badState'), talk.did('exit')]).toMatchObject([
+    expect([talk.said('protocolViolation'), talk.did('exit')]).toMatchObject([
       [{ what: 'commitMismatch' }],
       [{ code: 12 }],
     ]);
@@ -109,7 +109,10 @@ describe('a follower', () => {
       return leaderSays(talk, commitOf(txn(1, 1)), commitOf(txn(1, 3))).settles();
     };
     const talk = gap('3.9.5');
-    expect([talk.said('badState'), historyOf(talk)]).toMatchObject([[{ what: 'committedLogGap' }], ['1.1']]);
+    expect([talk.said('protocolViolation'), historyOf(talk)]).toMatchObject([
+      [{ what: 'committedLogGap' }],
+      ['1.1'],
+    ]);
     expect(leaderSays(talk, { type: 'ping', zxid: 0 }).settles().said('leaderLost')).toMatchObject([
       { reason: 'internalError' },
     ]);
@@ -128,16 +131,16 @@ describe('a follower', () => {
 
   it('looks at once when the connection ends', () => {
     const talk = leaderHangsUp(servingFollower(three), 'reset');
-    expect([talk.said('leaderLost'), talk.said('roundStart')]).toMatchObject([
+    expect([talk.said('leaderLost'), talk.said('roundStarted')]).toMatchObject([
       [{ reason: 'reset' }],
       [{ round: 2 }],
     ]);
   });
 
   it('ignores a second UPTODATE, and warns of packets that only observers are sent', () => {
-    expect(leaderSays(servingFollower(three), { type: 'upToDate' }).said('badState')).toEqual([]);
+    expect(leaderSays(servingFollower(three), { type: 'upToDate' }).said('protocolViolation')).toEqual([]);
     const informed = leaderSays(servingFollower(three), { type: 'inform', record: txn(1, 1) });
-    expect(informed.said('badState')).toMatchObject([{ what: 'unexpectedPacket' }]);
+    expect(informed.said('protocolViolation')).toMatchObject([{ what: 'unexpectedPacket' }]);
   });
 });
 
@@ -149,7 +152,7 @@ describe('an observer', () => {
 
   it('ignores proposals and commits', () => {
     const talk = leaderSays(servingObserver(), proposalOf(txn(1, 1)), commitOf(txn(1, 1))).settles();
-    expect([talk.course, historyOf(talk), talk.said('badState')]).toEqual([[], [], []]);
+    expect([talk.course, historyOf(talk), talk.said('protocolViolation')]).toEqual([[], [], []]);
   });
 
   it('answers pings', () => {
@@ -158,10 +161,10 @@ describe('an observer', () => {
 
   it('waits up to 200 ms before it looks again; until 3.5 it did not', () => {
     const talk = leaderHangsUp(servingObserver());
-    expect([talk.self.role, talk.said('roundStart')]).toEqual([{ kind: 'looking', election: null }, []]);
+    expect([talk.self.role, talk.said('roundStarted')]).toEqual([{ kind: 'looking', election: null }, []]);
     expect(talk.waitsMs['startup']).toBeLessThan(200);
-    expect(talk.fires('startup').said('roundStart')).toMatchObject([{ round: 2, vote: null }]);
-    expect(leaderHangsUp(servingObserver('3.5.9')).said('roundStart')).toMatchObject([{ round: 2 }]);
+    expect(talk.fires('startup').said('roundStarted')).toMatchObject([{ round: 2, vote: null }]);
+    expect(leaderHangsUp(servingObserver('3.5.9')).said('roundStarted')).toMatchObject([{ round: 2 }]);
   });
 });
 
@@ -194,7 +197,7 @@ describe.each([
     expect(repliesTo(leaderSays(talk, { type: 'sync' }).settles(), 1)).toEqual(['clientReply 1.1']);
     expect(talk.self.pipeline.pendingSyncs).toMatchObject([{ cxid: 2 }]);
     expect(
-      leaderSays(leaderSays(talk, { type: 'sync' }).settles(), { type: 'sync' }).said('badState'),
+      leaderSays(leaderSays(talk, { type: 'sync' }).settles(), { type: 'sync' }).said('protocolViolation'),
     ).toEqual([]);
   });
 });

@@ -46,9 +46,9 @@ it('a higher number is no upgrade if it lacks a fix', () => {
 describe('the records', () => {
   it('with a JIRA id as their name have a history, and no sentence names releases in its place', () => {
     const wrong = Object.entries(causeRecords).filter(
-      ([name, { sentence, history, isOpen, renamedTo }]) =>
+      ([name, { sentence, history, isOpen }]) =>
         /3\.\d+\.\d|releases so far/.test(sentence) ||
-        (name.startsWith('ZOOKEEPER-') && (history?.fixed ?? isOpen ?? renamedTo) === undefined),
+        (name.startsWith('ZOOKEEPER-') && (history?.fixed ?? isOpen) === undefined),
     );
     expect(wrong.map(([name]) => name)).toEqual([]);
   });

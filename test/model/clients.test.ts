@@ -326,6 +326,6 @@ describe('in a world', () => {
       { fault: { kind: 'kill', process: 3 }, when: 'proposed', by: 3, nth: 2, laterMs: 2.5 },
     ]).until(5_000);
     expect(story.saidByClient(1, 'clientFails')).toMatchObject([{ server: 3, reason: 'connectionLoss' }]);
-    expect(story.said(2, 'leaderActive')).toMatchObject([{ zxid: makeZxid(1, 2) }]); // It does.
+    expect(story.said(2, 'leaderEstablished')).toMatchObject([{ zxid: makeZxid(1, 2) }]); // It does.
   });
 });

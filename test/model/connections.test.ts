@@ -188,18 +188,18 @@ describe('haveDelivered', () => {
     const talk = sends(sends(new Talk(config, 2), 1, vote(2)), 3, vote(2));
     talk.tell({ kind: 'refused', connection: 1, peer: 1, reason: 'refused' });
     talk.tell({ kind: 'refused', connection: 2, peer: 3, reason: 'refused' });
-    expect(talk.fires('poll').said('backOff')).toEqual([{ kind: 'backOff', nextMs: 400, resent: false }]);
+    expect(talk.fires('poll').said('backedOff')).toEqual([{ kind: 'backedOff', nextMs: 400, resent: false }]);
     expect([talk.did('open').map(({ to }) => to), talk.sent]).toEqual([[1, 3], []]);
   });
 
   it('is true as soon as one queue is empty: then the vote is sent to all again', () => {
     const talk = sends(connected(), 3, vote(2)).fires('poll');
-    expect(talk.said('backOff')).toEqual([{ kind: 'backOff', nextMs: 400, resent: true }]);
+    expect(talk.said('backedOff')).toEqual([{ kind: 'backedOff', nextMs: 400, resent: true }]);
     expect(talk.sent.map(({ to }) => to)).toEqual([1, 2, 3]);
   });
 
   it('is false before there is any queue', () => {
-    expect(new Talk(config, 2).fires('poll').said('backOff')).toMatchObject([{ resent: false }]);
+    expect(new Talk(config, 2).fires('poll').said('backedOff')).toMatchObject([{ resent: false }]);
   });
 });
 

@@ -162,7 +162,7 @@ describe('waitForEpochAck', () => {
       [3],
       { rendezvous: 20_000, learnerRead: 20_000 },
     ]);
-    expect(acksEpoch(talk, 1).said('epochAcked')).toMatchObject([{ learner: 1, counted: true }]);
+    expect(acksEpoch(talk, 1).said('ackEpochReceived')).toMatchObject([{ learner: 1, counted: true }]);
     expect(talk.diskWork).toEqual(['write currentEpoch 6', 'sync']);
     const alone = proposing().fires('rendezvous');
     expect(alone.said('steppedDown')).toMatchObject([{ reason: 'noEpochAckQuorum', epoch: 6, synced: [3] }]);
@@ -170,12 +170,14 @@ describe('waitForEpochAck', () => {
 
   it('does not count who has promised the epoch before: it answers −1', () => {
     const talk = acksEpoch(proposing(), 1, 0, null);
-    expect(talk.said('epochAcked')).toMatchObject([{ currentEpoch: null, counted: false }]);
+    expect(talk.said('ackEpochReceived')).toMatchObject([{ currentEpoch: null, counted: false }]);
     expect([leaderOf(talk).electing, leaderOf(talk).step]).toEqual([[3], 'epochAck']);
   });
 
   it('does not count an empty database that is not to be trusted', () => {
-    expect(acksEpoch(proposing(), 1, -1).said('epochAcked')).toMatchObject([{ zxid: -1, counted: false }]);
+    expect(acksEpoch(proposing(), 1, -1).said('ackEpochReceived')).toMatchObject([
+      { zxid: -1, counted: false },
+    ]);
   });
 
   it.each([
@@ -227,7 +229,7 @@ describe('waitForNewLeaderAck', () => {
 
   it('is over with a quorum: the initial history is committed, and lastProcessedZxid begins the epoch', () => {
     const talk = says(synchronising(), 1, { type: 'ack', zxid: makeZxid(6, 0) });
-    expect(talk.said('leaderActive')).toMatchObject([
+    expect(talk.said('leaderEstablished')).toMatchObject([
       { epoch: 6, voters: [3, 1], zxid: makeZxid(4, 1), historyLength: 1 },
     ]);
     expect(talk.self.database.lastProcessedZxid).toBe(makeZxid(6, 0));
@@ -242,10 +244,10 @@ describe('waitForNewLeaderAck', () => {
 
   it('does not count an ACK of another epoch, and yet its thread continues (ZOOKEEPER-4685)', () => {
     const talk = says(synchronising(), 1, { type: 'ack', zxid: makeZxid(4, 1) });
-    expect(talk.said('badState')).toMatchObject([
+    expect(talk.said('protocolViolation')).toMatchObject([
       { what: 'newLeaderAckOfOtherEpoch', peer: 1, zxid: makeZxid(4, 1), expected: makeZxid(6, 0) },
     ]);
-    expect(talk.said('newLeaderAcked')).toMatchObject([{ learner: 1, counted: false }]);
+    expect(talk.said('newLeaderAckReceived')).toMatchObject([{ learner: 1, counted: false }]);
     expect([handlerOf(talk, 1)?.step, leaderOf(talk).newLeaderAcks]).toEqual(['startup', [3]]);
   });
 
@@ -253,7 +255,7 @@ describe('waitForNewLeaderAck', () => {
     const talk = registers(establishedLeader(three), 2);
     acksEpoch(talk, 2);
     says(talk, 2, { type: 'ack', zxid: 7 });
-    expect([talk.said('badState'), handlerOf(talk, 2)?.step]).toEqual([[], 'serving']);
+    expect([talk.said('protocolViolation'), handlerOf(talk, 2)?.step]).toEqual([[], 'serving']);
   });
 
   it('takes an ACK and nothing else, from observers, too, who do not count', () => {
@@ -262,7 +264,7 @@ describe('waitForNewLeaderAck', () => {
     acksEpoch(talk, 1).settles();
     acksEpoch(talk, 4);
     says(talk, 4, { type: 'ack', zxid: makeZxid(1, 0) });
-    expect([talk.said('newLeaderAcked'), leaderOf(talk).newLeaderAcks]).toMatchObject([
+    expect([talk.said('newLeaderAckReceived'), leaderOf(talk).newLeaderAcks]).toMatchObject([
       [{ learner: 4, counted: false }],
       [3],
     ]);

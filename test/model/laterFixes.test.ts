@@ -26,7 +26,7 @@ it('a follower of 3.8.0 whose fsync has failed votes with the record that it has
   const failing = { at: '2s', failDisk: 1, operations: ['sync'], failures: 1 };
   const steps = [write('1s', '/a', 1), { at: '1.5s', kill: 2 }, failing, write('2.1s', '/x', 1)];
   const { of } = played(storyOf({ release: '3.8.0' }, '4s', ...steps));
-  expect(of('roundStart', 1)[1]).toMatchObject({ vote: { zxid: 2 ** 32 + 3 } });
+  expect(of('roundStarted', 1)[1]).toMatchObject({ vote: { zxid: 2 ** 32 + 3 } });
 });
 
 it('a session expires by the timeout that its last server has granted', () => {

@@ -12,7 +12,7 @@ import {
   start,
 } from '../../api/index.ts';
 
-/** tickTime is 1.2 s, so full ticks come 1.2 s, 2.4 s … after `leaderActive`, and the read time-out is 4.8 s. */
+/** tickTime is 1.2 s, so full ticks come 1.2 s, 2.4 s … after `leaderEstablished`, and the read time-out is 4.8 s. */
 const stopped = (stopMs: number, leadsUntilMs: number): Scenario => ({
   zablab: 1,
   name: 'leader-gives-up',
@@ -20,9 +20,9 @@ const stopped = (stopMs: number, leadsUntilMs: number): Scenario => ({
   seed: 'half ticks',
   steps: [
     at('0s', start('all')),
-    after('1st leaderActive by 3', pause([1, 2]), `${stopMs}ms`),
-    after('1st leaderActive by 3', expectation(modeIs({ 3: 'leader' })), `${leadsUntilMs - 100}ms`),
-    after('1st leaderActive by 3', expectation(modeIs({ 3: 'looking' })), `${leadsUntilMs + 300}ms`),
+    after('1st leaderEstablished by 3', pause([1, 2]), `${stopMs}ms`),
+    after('1st leaderEstablished by 3', expectation(modeIs({ 3: 'leader' })), `${leadsUntilMs - 100}ms`),
+    after('1st leaderEstablished by 3', expectation(modeIs({ 3: 'looking' })), `${leadsUntilMs + 300}ms`),
   ],
   until: '15s',
 });

@@ -154,7 +154,7 @@ describe('a proposal that a learner does not acknowledge', () => {
 describe('a learner that serves', () => {
   it('may say what no leader expects: that is warned of, no more', () => {
     const talk = says(establishedLeader(three), 1, { type: 'upToDate' });
-    expect([talk.said('badState'), droppedBy(talk, 1)]).toMatchObject([
+    expect([talk.said('protocolViolation'), droppedBy(talk, 1)]).toMatchObject([
       [{ what: 'unexpectedPacket', peer: 1 }],
       false,
     ]);

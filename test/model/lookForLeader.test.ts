@@ -6,7 +6,7 @@ import { ensemble, Talk, voteFor } from './ensemble.ts';
 describe('lookForLeader', () => {
   it('begins a round with a vote for itself, sent to every voter, itself included', () => {
     const talk = new Talk(ensemble(3), 2);
-    expect(talk.said('roundStart')).toEqual([{ kind: 'roundStart', round: 1, vote: voteFor(2) }]);
+    expect(talk.said('roundStarted')).toEqual([{ kind: 'roundStarted', round: 1, vote: voteFor(2) }]);
     expect(talk.sent.map(({ to }) => to)).toEqual([1, 2, 3]);
     expect(talk.sent[0]?.notification).toEqual({
       type: 'notification',
@@ -114,9 +114,9 @@ describe('the finalize wait', () => {
 
   it('begins when a quorum agrees, and ends in a decision when nothing comes for 200 ms', () => {
     const talk = waiting();
-    expect([talk.waitsMs, talk.said('finalizeWaitStart')]).toEqual([
+    expect([talk.waitsMs, talk.said('finalizeWaitStarted')]).toEqual([
       { finalize: 200 },
-      [{ kind: 'finalizeWaitStart', ms: 200 }],
+      [{ kind: 'finalizeWaitStarted', ms: 200 }],
     ]);
     talk.fires('finalize');
     expect(talk.said('stateChanged')).toEqual([

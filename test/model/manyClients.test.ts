@@ -120,7 +120,7 @@ it.each(
   );
   let starts = 0;
   while (run.step((times + 1) * 1_000_000)) {
-    const id = run.world.seen.find(({ kind }) => kind === 'recovered')?.process;
+    const id = run.world.seen.find(({ kind }) => kind === 'diskLoaded')?.process;
     const server = id === undefined ? null : asServer(run.world.stateOf(id));
     if (server === null || server.log.length === 0) continue;
     starts++;

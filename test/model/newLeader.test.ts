@@ -219,7 +219,7 @@ describe('at NEWLEADER', () => {
       });
       return leaderSays(talk, ...history(txns(1, 5, 6)), { type: 'newLeader', zxid: makeZxid(2, 0) });
     };
-    expect(gap('3.9.5').said('badState')).toMatchObject([{ what: 'committedLogGap' }]);
+    expect(gap('3.9.5').said('protocolViolation')).toMatchObject([{ what: 'committedLogGap' }]);
     expect([gap('3.9.5').self.role.kind, gap('3.9.3').said('leaderLost')]).toEqual(['looking', []]);
   });
 
@@ -268,13 +268,13 @@ describe('at UPTODATE', () => {
 
   it('what is applied already is not applied once more', () => {
     const talk = leaderSays(awaitingSync(ensemble(3)), diff, ...history(txns(1, 1, 2)), newLeader).settles();
-    expect(leaderSays(talk, upToDate).settles().said('delivered')).toEqual([]);
+    expect(leaderSays(talk, upToDate).settles().said('applied')).toEqual([]);
     expect(historyOf(talk)).toEqual(['1.1', '1.2']);
   });
 
   it('a learner serves: phase, vote, and a pipeline of its own', () => {
     const talk = leaderSays(answered('3.9.5'), upToDate);
-    expect(talk.said('learnerActive')).toMatchObject([{ leader: 3, epoch: 1, historyLength: 2 }]);
+    expect(talk.said('learnerReady')).toMatchObject([{ leader: 3, epoch: 1, historyLength: 2 }]);
     expect(talk.said('phaseChanged')).toMatchObject([{ phase: 'broadcast' }]);
     expect(talk.self.currentVote.vote.peerEpoch).toBe(1);
     expect(talk.did('draw')).toHaveLength(1); // When to take a snapshot.

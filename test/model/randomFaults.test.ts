@@ -63,17 +63,17 @@ const servers: fc.Arbitrary<readonly EnsembleServer[]> = fc.tuple(
 );
 /** Properties of histories are not asked where a disk begins with what no other server can have seen. */
 const ofElections = [
-  'one backed leader',
-  'honest tally',
+  'one elected leader per round',
+  'counted votes were cast',
   'quorum behind a decision',
-  'order of votes',
+  'vote order is consistent',
   'a leader is established',
   'vote changed',
   'round adopted',
-  'finalize wait renewed',
-  'finalize wait broken',
+  'last wait restarted',
+  'last wait interrupted',
   'joined a running ensemble',
-  'challenge lost',
+  'connection left to the higher id',
 ];
 const watched = properties.filter(({ name }) => ofElections.includes(name));
 const plan = fc.record({
@@ -120,7 +120,7 @@ describe('random faults', () => {
     const twoLeaders = fc.property(starts, fc.array(timedFault, { maxLength: 10 }), (starting, faults) => {
       const config = ensemble(5, { variants: ['half-is-a-quorum'] });
       expect(new Story(config, [...starting, ...faults], { watched }).until(5_000).broken).not.toContain(
-        'one backed leader',
+        'one elected leader per round',
       );
     });
     const { failed, counterexample } = await checked(twoLeaders, { numRuns: 300, seed: 3 });

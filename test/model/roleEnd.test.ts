@@ -104,10 +104,10 @@ describe('a follower that loses its leader', () => {
   it('applies no COMMIT that was still waiting, but what is logged enters the tree all the same', () => {
     const talk = leaderSays(servingFollower(ensemble(3)), proposalOf(txn(1, 1))).settles();
     leaderHangsUp(leaderSays(talk, commitOf(txn(1, 1))));
-    expect([talk.said('delivered'), historyOf(talk), talk.waiting('commit')]).toEqual([[], ['1.1'], []]);
+    expect([talk.said('applied'), historyOf(talk), talk.waiting('commit')]).toEqual([[], ['1.1'], []]);
   });
 
-  it('believes its disk if that fails meanwhile, and again at the last flush; with ZOOKEEPER-4541 it keeps the record', () => {
+  it('believes its disk if that fails meanwhile, and again at the last flush; with ZOOKEEPER-4882 it keeps the record', () => {
     const fails = (config: Partial<EnsembleConfig>): Talk => {
       const talk = leaderSays(servingFollower(ensemble(3, config)), ...history(txns(1, 1, 1)));
       while (talk.waiting('commit').length > 0) talk.takes('commit');
@@ -116,7 +116,7 @@ describe('a follower that loses its leader', () => {
     const seen = (talk: Talk) => [isLooking(talk), logOf(talk), historyOf(talk), votes(talk)];
     expect(seen(fails({}))).toEqual([true, [], [], '0.0']);
     expect(seen(fails({ release: '3.5.9' }))).toEqual([true, [], [], '0.0']);
-    expect(seen(fails({ variants: ['ZOOKEEPER-4541'] }))).toEqual([true, ['1.1'], ['1.1'], '1.1']);
+    expect(seen(fails({ variants: ['ZOOKEEPER-4882'] }))).toEqual([true, ['1.1'], ['1.1'], '1.1']);
   });
 
   it('of 3.8.5 believes its disk if that has failed before, whatever its role ends for', () => {

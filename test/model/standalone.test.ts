@@ -74,6 +74,6 @@ describe('a server alone', () => {
       asks(100, 1, 1, writes('/x', { count: 3, session: 'kept' })),
       at(1_000, { kind: 'restart', process: 1 }),
     ]).until(1_500);
-    expect(story.said(1, 'recovered')[1]).toMatchObject({ zxid: 4, historyLength: 4, currentEpoch: 0 });
+    expect(story.said(1, 'diskLoaded')[1]).toMatchObject({ zxid: 4, historyLength: 4, currentEpoch: 0 });
   });
 });

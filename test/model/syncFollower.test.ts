@@ -204,7 +204,7 @@ describe('after NEWLEADER', () => {
   it('the ACK that answers UPTODATE counts for nothing', () => {
     const talk = submits(establishedLeader(withHistory), 1, set).takes('prep');
     acks(talk, 1, makeZxid(4, 0));
-    expect([talk.said('ackCounted'), talk.said('badState')]).toEqual([[], []]);
+    expect([talk.said('ackCounted'), talk.said('protocolViolation')]).toEqual([[], []]);
   });
 
   it('a learner that asks for something before it serves is turned away', () => {

@@ -203,7 +203,7 @@ describe('a disk that fails', () => {
   it.each(failures)('acknowledges nothing: it no longer %s', (_what, disk) => {
     const story = broken(1, disk);
     expect([
-      story.said(1, 'acked'),
+      story.said(1, 'ackSent'),
       story.said(3, 'ackCounted').filter(({ learner }) => learner === 1),
     ]).toEqual([[], []]);
     expect(zxidsOf(story.disk(1))).toEqual([]);
@@ -219,7 +219,7 @@ describe('a disk that fails', () => {
     expect(stepped?.atMs).toBeLessThan(2_100 + 1_000 + 10);
   });
 
-  it('is believed: memory goes back to what is on it; with ZOOKEEPER-4541 memory is believed', () => {
+  it('is believed: memory goes back to what is on it; with ZOOKEEPER-4882 memory is believed', () => {
     const fails = (variants: readonly string[]): Talk => {
       const talk = leaderSays(follower({ variants }), proposalOf(txn(1, 1)), commitOf(txn(1, 1)));
       while (talk.waiting('commit').length > 0) talk.takes('commit');
@@ -227,7 +227,7 @@ describe('a disk that fails', () => {
       return leaderSays(talk, { type: 'ping', zxid: 0 }).settles();
     };
     expect(
-      [fails([]), fails(['ZOOKEEPER-4541'])].map(({ self }) => [self.role.kind, votedZxid(self)]),
+      [fails([]), fails(['ZOOKEEPER-4882'])].map(({ self }) => [self.role.kind, votedZxid(self)]),
     ).toEqual([
       ['looking', 0],
       ['looking', makeZxid(1, 1)],
@@ -244,7 +244,7 @@ describe('a disk that fails', () => {
         at(4_000, { kind: 'disk', process: id, disk }),
         asks(4_100, 1, 3, writes('/x', { session: 'kept' })),
       ]).until(8_000);
-      expect([story.server(id), story.said(id, 'steppedDown'), story.said(id, 'acked')]).toEqual([
+      expect([story.server(id), story.said(id, 'steppedDown'), story.said(id, 'ackSent')]).toEqual([
         null,
         [],
         [],

@@ -148,7 +148,7 @@ describe('TRUNC', () => {
 
   it('reads nothing while it cuts', () => {
     const talk = leaderSays(truncated(makeZxid(2, 2)), ...history(txns(3, 1, 1)));
-    expect(talk.diskDone().said('delivered')).toMatchObject([{ zxid: makeZxid(3, 1), at: 2 }]);
+    expect(talk.diskDone().said('applied')).toMatchObject([{ zxid: makeZxid(3, 1), at: 2 }]);
   });
 
   it('cuts a log that repeats itself at the first that fits (releases until 3.9.2 log twice)', () => {
@@ -239,7 +239,7 @@ describe('history', () => {
     const afterDiff = leaderSays(inDiff(fresh()), commitOf(txn(1, 1)));
     const afterSnap = leaderSays(awaitingSync(fresh()), snapOf([], makeZxid(1, 0)), commitOf(txn(1, 1)));
     for (const talk of [afterDiff, afterSnap]) {
-      expect(talk.said('badState')).toMatchObject([{ what: 'commitWithoutProposal' }]);
+      expect(talk.said('protocolViolation')).toMatchObject([{ what: 'commitWithoutProposal' }]);
       expect(talk.said('leaderLost')).toMatchObject([{ reason: 'badState' }]);
     }
   });
@@ -251,7 +251,9 @@ describe('history', () => {
       ...txns(1, 1, 2).map(proposalOf),
     );
     leaderSays(talk, commitOf(txn(1, 2)));
-    expect(talk.said('badState')).toMatchObject([{ what: 'commitMismatch', expected: makeZxid(1, 1) }]);
+    expect(talk.said('protocolViolation')).toMatchObject([
+      { what: 'commitMismatch', expected: makeZxid(1, 1) },
+    ]);
     expect([historyOf(talk), learnerOf(talk).stage.kind]).toEqual([[], 'synchronizing']);
   });
 
@@ -259,7 +261,7 @@ describe('history', () => {
     const gap = (release: Release): Talk =>
       leaderSays(inDiff(fresh(release)), proposalOf(txn(1, 1)), proposalOf(txn(1, 3)));
     expect(gap('3.9.5').said('leaderLost')).toMatchObject([{ reason: 'badState' }]);
-    expect([gap('3.9.3').said('leaderLost'), gap('3.9.3').said('badState')]).toMatchObject([
+    expect([gap('3.9.3').said('leaderLost'), gap('3.9.3').said('protocolViolation')]).toMatchObject([
       [],
       [{ what: 'proposalGap', zxid: makeZxid(1, 3), expected: makeZxid(1, 2) }],
     ]);
@@ -267,7 +269,7 @@ describe('history', () => {
 
   it('may begin anywhere, and continue in another epoch', () => {
     const talk = leaderSays(inDiff(fresh()), proposalOf(txn(1, 7)), proposalOf(txn(2, 1)));
-    expect(talk.said('badState')).toEqual([]);
+    expect(talk.said('protocolViolation')).toEqual([]);
   });
 });
 

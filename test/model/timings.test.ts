@@ -40,7 +40,7 @@ const between = (value: number, min: number, max: number): void => {
 
 /** 1 is the better candidate of the two if it was brought up to date by a snapshot: that left it with the zxid that begins the epoch. */
 const successorActive = (story: Story, fromMs: number): number =>
-  Math.min(after(story, 1, 'leaderActive', fromMs), after(story, 2, 'leaderActive', fromMs));
+  Math.min(after(story, 1, 'leaderEstablished', fromMs), after(story, 2, 'leaderEstablished', fromMs));
 
 describe.each(seeds)('seed %s: a healthy ensemble', (seed) => {
   it('elects a leader in 200 ms and a few messages', () => {
@@ -50,7 +50,7 @@ describe.each(seeds)('seed %s: a healthy ensemble', (seed) => {
       200,
       260,
     );
-    between(after(story, 3, 'leaderActive', 0), 200, 450); // Who was faster than its port tries again after 100 ms.
+    between(after(story, 3, 'leaderEstablished', 0), 200, 450); // Who was faster than its port tries again after 100 ms.
   });
 
   it('takes in a server that comes later in a few messages, without the 200 ms', () => {
@@ -60,7 +60,7 @@ describe.each(seeds)('seed %s: a healthy ensemble', (seed) => {
       4,
       60,
     );
-    between(after(story, 4, 'learnerActive', 2_000), 10, 120);
+    between(after(story, 4, 'learnerReady', 2_000), 10, 120);
   });
 });
 
@@ -184,7 +184,7 @@ describe.each(seeds)('seed %s: a server that is elected', (seed) => {
       }),
     );
     const story = new Story(ensemble(5), [...startsInTurn(5, 0), ...pauses], { seed }).until(25_000);
-    const [accepted] = story.said(1, 'newLeaderAccepted');
+    const [accepted] = story.said(1, 'newLeaderAckSent');
     const [lost] = story.said(1, 'leaderLost');
     expect(lost).toMatchObject({ leader: 5, reason: 'timeout' });
     between((lost?.atMs ?? 0) - (accepted?.atMs ?? 0), S - 10, S + 10);
@@ -229,7 +229,7 @@ describe.each(seeds)('seed %s: a learner', (seed) => {
 
   it('alone reaches no server: its polls are 200, 400, 800 … 51,200, 60,000 ms apart', () => {
     const story = new Story(ensemble(3), [start(1, 0)], { seed }).until(300_000);
-    const polls = story.said(1, 'backOff').map(({ atMs }) => Math.round(atMs));
+    const polls = story.said(1, 'backedOff').map(({ atMs }) => Math.round(atMs));
     expect(polls.map((atMs, index) => atMs - (polls[index - 1] ?? 0))).toEqual([
       200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 51_200, 60_000, 60_000, 60_000,
     ]);
@@ -241,7 +241,7 @@ describe.each(seeds)('seed %s: a learner', (seed) => {
       seed,
     }).until(8_000);
     const lostMs = story.said(4, 'leaderLost')[0]?.atMs ?? 0;
-    const again = story.said(4, 'roundStart')[1]?.atMs ?? Number.POSITIVE_INFINITY;
+    const again = story.said(4, 'roundStarted')[1]?.atMs ?? Number.POSITIVE_INFINITY;
     between(again - lostMs, 0, 200);
   });
 });

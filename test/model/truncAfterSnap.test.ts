@@ -31,7 +31,7 @@ until: 9s`);
 const neverEstablished = (leader: number, atSecond: number): string => `
   - { at: ${atSecond}s, start: [1, 2, ${leader}] }
   - { after: syncReceived by 2 with leader ${leader}, powerOff: 2 }
-  - { after: newLeaderAccepted by 1 with leader ${leader}, kill: [1, ${leader}] }`;
+  - { after: newLeaderAckSent by 1 with leader ${leader}, kill: [1, ${leader}] }`;
 
 /** The leader's epoch is lower than that of server 1, so 1 must come after the election. */
 const joinsAndRestarts = `
@@ -43,7 +43,7 @@ const joinsAndRestarts = `
 describe('a learner that cannot cut what a snapshot has brought', () => {
   it('exits in ZooKeeper, and asks for a snapshot in the model', () => {
     const steps = neverEstablished(5, 0) + joinsAndRestarts;
-    expect(outcomeOf(steps, 'trunc-after-snap')[0]).toBe('no bad state');
+    expect(outcomeOf(steps, 'trunc-after-snap')[0]).toBe('no protocol violation');
     expect(outcomeOf(steps)).toEqual([null, [1, 2, 3, 4]]);
   });
 

@@ -37,9 +37,9 @@ describe('five fresh servers started one after another', () => {
 
   it('server 1 alone: round 1, its own vote, one of five; at each time-out it dials again, and resends nothing', () => {
     const one = story(999);
-    expect(one.said(1, 'roundStart')).toMatchObject([{ round: 1, vote: voteFor(1) }]);
+    expect(one.said(1, 'roundStarted')).toMatchObject([{ round: 1, vote: voteFor(1) }]);
     expect(one.said(1, 'voteRecorded')).toMatchObject([{ from: 1 }]);
-    expect(one.said(1, 'backOff')).toMatchObject([
+    expect(one.said(1, 'backedOff')).toMatchObject([
       { nextMs: 400, resent: false },
       { nextMs: 800, resent: false },
     ]);
@@ -53,7 +53,7 @@ describe('five fresh servers started one after another', () => {
     expect(two.said(1, 'voteChanged')).toMatchObject([{ after: voteFor(2), decidedBy: 'sid' }]);
     expect(two.server(2)?.role).toMatchObject({ election: { recvset: [{ sid: 1 }, { sid: 2 }] } });
     expect(
-      [...two.said(1, 'backOff'), ...two.said(2, 'backOff')].filter(({ atMs }) => atMs > 1_100),
+      [...two.said(1, 'backedOff'), ...two.said(2, 'backedOff')].filter(({ atMs }) => atMs > 1_100),
     ).not.toContainEqual(expect.objectContaining({ resent: false }));
     expect(two.states.slice(0, 2)).toEqual(['LOOKING', 'LOOKING']);
   });
@@ -67,7 +67,7 @@ describe('five fresh servers started one after another', () => {
     const decided = three.said(3, 'stateChanged')[1];
     expect(decided).toMatchObject({ to: 'LEADING', voters: [1, 2, 3], round: 1 });
     const lastReadMs = Math.max(
-      ...[...three.said(3, 'finalizeWaitStart'), ...three.said(3, 'finalizeWaitRenewed')].map(
+      ...[...three.said(3, 'finalizeWaitStarted'), ...three.said(3, 'finalizeWaitRenewed')].map(
         ({ atMs }) => atMs,
       ),
     );
@@ -88,7 +88,7 @@ describe('five fresh servers started one after another', () => {
 
     it('rows 5 and 6: 1 and 2 promise it and answer; 3 stores it as current', () => {
       for (const id of [1, 2])
-        expect(three.said(id, 'epochAccepted')).toMatchObject([
+        expect(three.said(id, 'ackEpochSent')).toMatchObject([
           { leader: 3, epoch: 1, currentEpoch: 0, zxid: 0 },
         ]);
       expect(three.said(3, 'epochEstablished')).toMatchObject([{ epoch: 1, zxid: 0 }]);
@@ -102,7 +102,7 @@ describe('five fresh servers started one after another', () => {
     });
 
     it('rows 8 to 10: with their ACKs 3 serves, from 1.0 on; they answer UPTODATE and serve, and stay at 0', () => {
-      expect(three.said(3, 'leaderActive')).toMatchObject([{ epoch: 1, zxid: 0, historyLength: 0 }]);
+      expect(three.said(3, 'leaderEstablished')).toMatchObject([{ epoch: 1, zxid: 0, historyLength: 0 }]);
       expect([1, 2, 3].map((id) => zxidOf(three, id))).toEqual(['0.0', '0.0', '1.0']);
       for (const id of [1, 2, 3])
         expect(three.server(id)?.currentVote.vote).toEqual({ ...voteFor(3), peerEpoch: 1 });
@@ -144,7 +144,7 @@ describe('five fresh servers started one after another', () => {
         round: 1,
         voters: [1, 2, 3],
       });
-      expect(four.said(4, 'finalizeWaitStart')).toEqual([]);
+      expect(four.said(4, 'finalizeWaitStarted')).toEqual([]);
     });
 
     it('is sent the epoch without waiting, then a snapshot: the leader has no transaction to begin a DIFF with', () => {
@@ -212,7 +212,7 @@ describe('recovery: round, then zxid, then id', () => {
     new Story(config, [...begins, ...more], steady).until(untilMs);
 
   it('steps 1 and 2: 1 adopts the round of 2, and then the zxid decides for 2', () => {
-    expect(story().said(1, 'roundStart')).toMatchObject([{ round: 5, vote: voteFor(1, 3, 7) }]);
+    expect(story().said(1, 'roundStarted')).toMatchObject([{ round: 5, vote: voteFor(1, 3, 7) }]);
     expect(story().said(1, 'roundAdopted')).toMatchObject([{ from: 2, round: 6, previous: 5 }]);
     expect(story().said(1, 'voteChanged')[0]).toMatchObject({ after: voteFor(2, 3, 8), decidedBy: 'zxid' });
     expect(story().said(2, 'voteCompared')[1]).toMatchObject({
@@ -329,7 +329,7 @@ describe('recovery: round, then zxid, then id', () => {
   describe('5 comes back with 3.9', () => {
     it('its vote is the best, and unseats no leader: it hears of round 6, and joins by the votes of decided servers', () => {
       const run = story(4_000, [start(5, 3_000)]);
-      expect(run.said(5, 'roundStart')).toMatchObject([{ vote: voteFor(5, 3, 9) }]);
+      expect(run.said(5, 'roundStarted')).toMatchObject([{ vote: voteFor(5, 3, 9) }]);
       expect(run.said(5, 'stateChanged')[1]).toMatchObject({
         to: 'FOLLOWING',
         reason: 'joinedLeader',

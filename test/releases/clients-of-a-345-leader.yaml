@@ -5,9 +5,9 @@ source: Leader.lead of 3.4.5, which looks for its quorum once a tick
 ensemble: { servers: 3, release: 3.4.5 }
 steps:
   - { at: 0s, start: all }
-  - { after: leaderActive by 3, wait: 100ms, write: { path: /early, value: '1', through: 3 } }
-  - { after: leaderActive by 3, wait: 100ms, write: { path: /other, value: '1', through: 2 } }
-  - { after: leaderActive by 3, wait: 2s, write: { path: /late, value: '1', through: 3 } }
+  - { after: leaderEstablished by 3, wait: 100ms, write: { path: /early, value: '1', through: 3 } }
+  - { after: leaderEstablished by 3, wait: 100ms, write: { path: /other, value: '1', through: 2 } }
+  - { after: leaderEstablished by 3, wait: 2s, write: { path: /late, value: '1', through: 3 } }
 expect:
   - { unanswered: [/early] }
   - { answered: [/other, /late] }

@@ -9,13 +9,21 @@ const AT_3 = '{ at: 1s, create: { path: /a, through: 3 } }';
 describe('a step', () => {
   /** The step that does not happen, its reason, and a step like it that does. `before` comes first in both stories. */
   const cases: readonly (readonly [missed: string, why: string, twin: string, before?: string])[] = [
-    ['after: 5th leaderActive, kill: 1', 'the event that it waits for', 'after: leaderActive, kill: 1'],
-    ['after: leaderActive, wait: 1m, kill: 1', 'came too late', 'after: leaderActive, wait: 1s, kill: 1'],
+    [
+      'after: 5th leaderEstablished, kill: 1',
+      'the event that it waits for',
+      'after: leaderEstablished, kill: 1',
+    ],
+    [
+      'after: leaderEstablished, wait: 1m, kill: 1',
+      'came too late',
+      'after: leaderEstablished, wait: 1s, kill: 1',
+    ],
     [
       'then: 1s, pause: 2',
       'the event that it waits for',
       'at: 1s, pause: 2',
-      '{ after: 5th leaderActive, kill: 1, optional: true }',
+      '{ after: 5th leaderEstablished, kill: 1, optional: true }',
     ],
     ['at: 2s, resume: 2', 'nothing to act on', 'at: 2s, resume: 1', '{ at: 1s, pause: 1 }'],
     [
@@ -209,7 +217,7 @@ describe('an expectation', () => {
     'epoch: { running: 9 }',
     "log: { running: '9.9' }",
     'followers: everyone else',
-    'holds: [a write is answered]',
+    'holds: [a request is answered]',
   ])('{ %s } has nothing to judge when all servers are down', (claim) => {
     const steps = `{ at: 1s, kill: all }, { at: 2s, expect: { ${claim} } }, { at: 3s, start: all }`;
     expect(said(storyOf(steps))).toMatch(/^noVerdict: not checked: /);
@@ -225,7 +233,7 @@ describe('an expectation', () => {
   });
 
   it('whose event never comes is not checked', () => {
-    expect(said(storyOf('{ after: 5th leaderActive, expect: { leader: 1 } }'))).toMatch(
+    expect(said(storyOf('{ after: 5th leaderEstablished, expect: { leader: 1 } }'))).toMatch(
       /^noVerdict: not checked: 1 leads/,
     );
   });

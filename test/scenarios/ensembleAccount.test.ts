@@ -101,7 +101,7 @@ describe('the ensemble', () => {
     const story = resolveScenario(refusing);
     expect(said(story)).toMatch(/^failed: .*; 1 does not start: it has a log but no snapshot; 2 does not/);
     const { lines, sentence } = explainFailure(story, given(judgeStory(story).failure));
-    expect(lines.filter(({ id }) => id === 'line.bootRefused')).toHaveLength(2);
+    expect(lines.filter(({ id }) => id === 'line.startRefused')).toHaveLength(2);
     expect(sentence).toMatchObject({ 'zh-CN': expect.stringContaining('有日志却没有快照') as string });
   });
 

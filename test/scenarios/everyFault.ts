@@ -35,6 +35,6 @@ export const everyFault: Scenario = {
     { when: { event: 'roundAdopted', by: 5, nth: 9 }, kill: 5 },
     { when: { event: 'roundAdopted', by: 5, nth: 9 }, expect: { leader: 'none' } },
   ],
-  breaks: ['order of votes'],
+  breaks: ['vote order is consistent'],
   until: '20s',
 };

@@ -219,14 +219,14 @@ describe('an event to wait for', () => {
 
   it('reads the same as one line and field by field', () => {
     expect(momentOf({ after: '2nd appended by 3' })).toEqual(momentOf({ event: 'appended', by: 3, nth: 2 }));
-    expect(momentOf({ after: 'leaderActive' })).toEqual(momentOf({ event: 'leaderActive' }));
+    expect(momentOf({ after: 'leaderEstablished' })).toEqual(momentOf({ event: 'leaderEstablished' }));
     expect(momentOf({ after: ' 11th syncDecided by 1 with mode TRUNC, learner 2,peerZxid 1.2 ' })).toEqual(
       momentOf({ event: 'syncDecided', by: 1, nth: 11, mode: 'TRUNC', learner: 2, peerZxid: '1.2' }),
     );
     expect(momentOf({ after: 'stateChanged with from null, to LOOKING' })).toEqual(
       momentOf({ event: 'stateChanged', from: null, to: 'LOOKING' }),
     );
-    expect(momentOf({ after: 'backOff with resent true' })).toMatchObject({ where: { resent: true } });
+    expect(momentOf({ after: 'backedOff with resent true' })).toMatchObject({ where: { resent: true } });
   });
 
   it('says zxids as people do, and clients by their numbers', () => {
@@ -254,9 +254,9 @@ describe('an event to wait for', () => {
     ['after: ▲appended with zxid one', '"one" is not a zxid'],
     ['when: { event: syncDecided, mode: ▲DIF }', 'unknown word "DIF": did you mean "DIFF"?'],
     ['when: { event: syncDecided, learner: ▲7 }', 'there is no server 7'],
-    ['when: { event: backOff, resent: ▲1 }', 'expected true or false, found an integer'],
-    ['when: { event: backOff, nextMs: ▲1s }', 'expected an integer, found text'],
-    ['when: { event: leaderActive, epoch: ▲null }', 'expected an integer, found nothing'],
+    ['when: { event: backedOff, resent: ▲1 }', 'expected true or false, found an integer'],
+    ['when: { event: backedOff, nextMs: ▲1s }', 'expected an integer, found text'],
+    ['when: { event: leaderEstablished, epoch: ▲null }', 'expected an integer, found nothing'],
   ])('%s', (moment, answer) => {
     expect(errorOf(step(`${moment.replace('▲', '')}, kill: 1`))).toContain(answer);
   });

@@ -45,7 +45,7 @@ describe('forceSync=no', () => {
     expect(broken(run(story))).toEqual([]);
     const lost = run(story, 'forceSync=no');
     expect(broken(lost)).toContain('nothing answered is lost');
-    expect(broken(lost)).not.toContain('acknowledged is synced');
+    expect(broken(lost)).not.toContain('proposals are synced before their ACK');
   });
 
   it('loses nothing that is older than 30 s', () => {

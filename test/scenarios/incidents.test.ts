@@ -47,12 +47,12 @@ describe('a part of a disk is lost', () => {
     ['snapshots', { snapshotTrustEmpty: true }, { zxid: zxid(1, 3), snapshot: null, currentEpoch: 1 }],
   ])('without %s, and with %o, the leader starts with %o', (part, ensemble, found) => {
     const { seen, violated } = played([`2s loseDisk leader ${part}`], ensemble);
-    expect(seen('recovered', 3)).toMatchObject([found]);
+    expect(seen('diskLoaded', 3)).toMatchObject([found]);
     expect(violated).toEqual([]);
   });
 
   it('without snapshots, a new release refuses to start', () => {
-    expect(played(['2s loseDisk 1 snapshots']).seen('bootRefused', 1)).toMatchObject([
+    expect(played(['2s loseDisk 1 snapshots']).seen('startRefused', 1)).toMatchObject([
       { reason: 'logWithoutSnapshot' },
     ]);
   });
@@ -77,7 +77,7 @@ describe('an earlier disk is restored', () => {
   ])('as of %s', (asOf, asOfUs, last) => {
     const { seen, violated } = played([...writes, `3s restoreDisk leader ${asOf}`]);
     expect(seen('diskFault', 3)).toMatchObject([{ kind: 'restore', asOfUs }]);
-    expect(seen('recovered', 3)).toMatchObject([{ zxid: last }]);
+    expect(seen('diskLoaded', 3)).toMatchObject([{ zxid: last }]);
     expect(violated).toEqual([]);
   });
 
@@ -88,7 +88,7 @@ describe('an earlier disk is restored', () => {
       '2.5s restoreDisk all 2s',
       '3s start all',
     ]);
-    expect(seen('recovered', 1)).toMatchObject([{ zxid: zxid(1, 3) }]);
+    expect(seen('diskLoaded', 1)).toMatchObject([{ zxid: zxid(1, 3) }]);
     expect(violated).toEqual([]);
   });
 
@@ -186,13 +186,13 @@ describe('a thread hangs', () => {
   it('by default the main thread of a follower: it is dropped, and does not notice', () => {
     const { seen, violated } = played(['2s hang 1', write], {}, '60s');
     expect(seen('learnerDropped', 3)).toMatchObject([{ learner: 1 }]);
-    expect([...seen('stateChanged', 1), ...seen('delivered', 1)]).toEqual([]);
+    expect([...seen('stateChanged', 1), ...seen('applied', 1)]).toEqual([]);
     expect(violated).toEqual([]);
   });
 
   it('the main thread of a leader: without pings, the others elect one of themselves', () => {
     const { seen } = played(['2s hang 3 main'], {}, '30s');
-    expect([seen('leaderActive', 2).length, seen('stateChanged', 3).length]).toEqual([1, 0]);
+    expect([seen('leaderEstablished', 2).length, seen('stateChanged', 3).length]).toEqual([1, 0]);
   });
 
   it.each([

@@ -141,8 +141,8 @@ describe('a truncated log', () => {
   });
 
   it('that loses a part of an established history is reported as such', () => {
-    const active = { kind: 'leaderActive', epoch: 2, voters: [3, 1], historyLength: 3, tookMs: 1 };
-    const row = rowOf('leaderActive', LEADER, { ...active, zxid: makeZxid(1, 3) });
+    const active = { kind: 'leaderEstablished', epoch: 2, voters: [3, 1], historyLength: 3, tookMs: 1 };
+    const row = rowOf('leaderEstablished', LEADER, { ...active, zxid: makeZxid(1, 3) });
     expect(narrated([row, cut]).at(-1)).toBe(
       '1 truncates 1.2 and 1.3 from its log, although 1.2 and 1.3 had been committed',
     );
@@ -179,8 +179,8 @@ describe('servers that start', () => {
   const starts = (...servers: readonly number[]): readonly TraceRow[] => [
     ...servers.map((server) => rowOf('start', server, { incarnation: 1 })),
     ...servers.map((server) =>
-      rowOf('roundStart', server, {
-        kind: 'roundStart',
+      rowOf('roundStarted', server, {
+        kind: 'roundStarted',
         round: 1,
         vote: { leader: server, zxid: 0, peerEpoch: 0 },
       }),

@@ -41,7 +41,7 @@ const anything: fc.Arbitrary<Json> = fc.oneof(
     'leader',
     'DIFF',
     '2nd appended by 1',
-    'leaderActive with epoch 1',
+    'leaderEstablished with epoch 1',
     '1.1-1.3',
     '/x',
     '3.4.5',

@@ -14,7 +14,7 @@ const said = (
     .join();
 
 it('a promise that is not stored', () => {
-  const row = { kind: 'epochAccepted', leader: 3, epoch: 2, currentEpoch: 1, lastZxid: 0, zxid: 0 };
+  const row = { kind: 'ackEpochSent', leader: 3, epoch: 2, currentEpoch: 1, lastZxid: 0, zxid: 0 };
   expect(said(['forget-accepted-epoch'], row, ['stored'])).toContain('stores that on disk');
   expect(said([], row)).not.toContain('disk');
 });

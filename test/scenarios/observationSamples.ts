@@ -86,8 +86,8 @@ const decided: Omit<Of<'syncDecided'>, 'mode' | 'rule' | 'committed' | 'outstand
 
 /** Before what they are about, where one depends on another: a decision on the quorum that was seen. */
 export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
-  recovered: [null, z(1)].map((snapshot) => ({
-    kind: 'recovered',
+  diskLoaded: [null, z(1)].map((snapshot) => ({
+    kind: 'diskLoaded',
     release: '3.9.5',
     snapshot,
     replayed: 2,
@@ -96,7 +96,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     acceptedEpoch: snapshot === null ? 2 : 3,
     historyLength: 3,
   })),
-  bootRefused: all<Of<'bootRefused'>['reason']>({
+  startRefused: all<Of<'startRefused'>['reason']>({
     epochsInconsistent: true,
     recordTooLarge: true,
     logWithoutSnapshot: true,
@@ -109,7 +109,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     myidNotListed: true,
     notAMember: true,
     epochUnreadable: true,
-  }).map((reason) => ({ kind: 'bootRefused', reason })),
+  }).map((reason) => ({ kind: 'startRefused', reason })),
   phaseChanged: all<Of<'phaseChanged'>['phase']>({
     election: true,
     discovery: true,
@@ -123,7 +123,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     snapCount: true,
   }).map((reason) => ({ kind: 'snapshotTaken', zxid: z(3), reason })),
 
-  roundStart: [vote, vote, null].map((own) => ({ kind: 'roundStart', round: 1, vote: own })),
+  roundStarted: [vote, vote, null].map((own) => ({ kind: 'roundStarted', round: 1, vote: own })),
   roundAdopted: [{ kind: 'roundAdopted', from: 2, round: 6, previous: 5 }],
   voteCompared: [
     ...rungs.flatMap((decidedBy) => [true, false].map((accepted) => ({ ...compared, decidedBy, accepted }))),
@@ -158,14 +158,14 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     notLeading: true,
     otherRound: true,
   }).map((reason) => ({ kind: 'leaderUnconfirmed', leader: 3, set: 'recvset', reason })),
-  finalizeWaitStart: [{ kind: 'finalizeWaitStart', ms: 200 }],
+  finalizeWaitStarted: [{ kind: 'finalizeWaitStarted', ms: 200 }],
   finalizeWaitRenewed: [
     { kind: 'finalizeWaitRenewed', from: 2 },
     { kind: 'finalizeWaitRenewed', from: 2, higherRound: 9 },
   ],
   finalizeWaitBroken: [{ kind: 'finalizeWaitBroken', from: 2, vote }],
   finalizeWaitExpired: [{ kind: 'finalizeWaitExpired' }],
-  backOff: [true, false, true].map((resent) => ({ kind: 'backOff', nextMs: 400, resent })),
+  backedOff: [true, false, true].map((resent) => ({ kind: 'backedOff', nextMs: 400, resent })),
   stateChanged: [
     { ...changed, to: 'LEADING', reason: 'electedByVotes' },
     { ...changed, to: 'FOLLOWING', reason: 'electedByVotes' },
@@ -203,16 +203,16 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     voters,
     needed: 2,
   })),
-  epochAccepted: [2, null].map((currentEpoch) => ({
-    kind: 'epochAccepted',
+  ackEpochSent: [2, null].map((currentEpoch) => ({
+    kind: 'ackEpochSent',
     leader: 3,
     epoch: 3,
     currentEpoch,
     zxid: z(3),
   })),
   epochRefused: [{ kind: 'epochRefused', leader: 3, epoch: 3, acceptedEpoch: 4 }],
-  epochAcked: [true, false].map((counted) => ({
-    kind: 'epochAcked',
+  ackEpochReceived: [true, false].map((counted) => ({
+    kind: 'ackEpochReceived',
     learner: 1,
     currentEpoch: 2,
     zxid: z(3),
@@ -261,27 +261,27 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
   databaseReplaced: (['SNAP', 'TRUNC'] as const).flatMap((mode) =>
     [3, 2, 1].map((common) => ({ kind: 'databaseReplaced', mode, zxid: z(3), before: 3, after: 4, common })),
   ),
-  newLeaderAccepted: [{ kind: 'newLeaderAccepted', leader: 3, epoch: 3, zxid: z(7) }],
-  newLeaderAcked: [true, false].map((counted) => ({
-    kind: 'newLeaderAcked',
+  newLeaderAckSent: [{ kind: 'newLeaderAckSent', leader: 3, epoch: 3, zxid: z(7) }],
+  newLeaderAckReceived: [true, false].map((counted) => ({
+    kind: 'newLeaderAckReceived',
     learner: 1,
     zxid: z(0),
     counted,
   })),
-  leaderActive: [0, 7].map((historyLength) => ({
-    kind: 'leaderActive',
+  leaderEstablished: [0, 7].map((historyLength) => ({
+    kind: 'leaderEstablished',
     epoch: 3,
     voters: [3, 1],
     zxid: historyLength === 0 ? 0 : z(7),
     historyLength,
     tookMs: 223,
   })),
-  learnerActive: [{ kind: 'learnerActive', leader: 3, epoch: 3, historyLength: 7 }],
+  learnerReady: [{ kind: 'learnerReady', leader: 3, epoch: 3, historyLength: 7 }],
 
   proposed: [opened, closed, set].map((record) => ({ kind: 'proposed', record, epoch: 2 })),
   appended: [opened, closed, set].map((record) => ({ kind: 'appended', zxid: record.zxid, record })),
   logSynced: [1, 3].map((count) => ({ kind: 'logSynced', zxid: z(7), count })),
-  acked: [{ kind: 'acked', leader: 3, zxid: z(7) }],
+  ackSent: [{ kind: 'ackSent', leader: 3, zxid: z(7) }],
   ackCounted: [1, 3].map((learner) => ({
     kind: 'ackCounted',
     learner,
@@ -294,7 +294,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     { kind: 'committed', zxid: opened.zxid, record: opened, voters: [3] },
     { kind: 'committed', zxid: z(100), record: set, voters: [3, 1] },
   ],
-  delivered: [opened, closed, set].map((record) => ({ kind: 'delivered', zxid: record.zxid, record, at: 4 })),
+  applied: [opened, closed, set].map((record) => ({ kind: 'applied', zxid: record.zxid, record, at: 4 })),
   configurationLoaded: [null, next].map((pending) => ({
     kind: 'configurationLoaded',
     version: active.version,
@@ -328,7 +328,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
   fastForwarded: [1, 3].map((count) => ({ kind: 'fastForwarded', from: z(3), to: z(3 + count), count })),
   logWriterDied: [{ kind: 'logWriterDied', zxid: z(3) }],
   logUnreadable: [{ kind: 'logUnreadable' }, { kind: 'logUnreadable', reason: 'logCorrupt' }],
-  badState: all<Of<'badState'>['what']>({
+  protocolViolation: all<Of<'protocolViolation'>['what']>({
     proposalGap: true,
     commitMismatch: true,
     commitWithoutProposal: true,
@@ -339,7 +339,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     unexpectedPacket: true,
   }).flatMap((what) =>
     [null, z(8)].map((expected) => ({
-      kind: 'badState',
+      kind: 'protocolViolation',
       class: 'proposal',
       what,
       peer: 2,

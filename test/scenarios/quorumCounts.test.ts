@@ -51,6 +51,6 @@ it('counts servers by the configurations that decided', { timeout: 300_000 }, ()
     }
   }
   expect(wrong).toEqual([]);
-  for (const id of ['waiting', 'epochProposed', 'leaderActive', 'committed', 'steppedDown'])
+  for (const id of ['waiting', 'epochProposed', 'leaderEstablished', 'committed', 'steppedDown'])
     expect(joint).toContain(`line.${id}`);
 });

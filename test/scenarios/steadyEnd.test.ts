@@ -38,7 +38,7 @@ it.each([
 });
 
 it('a step that waits for the next leader happens, and so does its effect', () => {
-  const result = played(story([cutOff, { after: '2nd leaderActive', wait: '20s', pause: 'leader' }]));
+  const result = played(story([cutOff, { after: '2nd leaderEstablished', wait: '20s', pause: 'leader' }]));
   expect([result.verdict, result.leader === 2, result.outages.at(-1)?.cause.kind]).toEqual([
     'passed',
     false,

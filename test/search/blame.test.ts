@@ -190,7 +190,7 @@ until: 2.5s`).scenario;
 
 it('blames the bug that breaks what went wrong, and not one whose fix only changes the timing', () => {
   const resolved = resolveScenario(BYSTANDER);
-  const failure = given(playStory(resolved, { property: 'restart equals memory' }).failure);
+  const failure = given(playStory(resolved, { property: 'restart preserves acknowledged state' }).failure);
   expect(inquire(resolved, failure)).toMatchObject({
     mistake: { known: { names: ['ZOOKEEPER-4712'], fixedIn: '3.9.3' }, switchedOn: [] },
     goesAwayWithout: [],

@@ -43,7 +43,7 @@ describe('a run that stops early', () => {
 
   it('continues while a leader cannot commit: ZOOKEEPER-2247', () => {
     expect(storedCase('ZOOKEEPER-2247', { profile: 'disk', stopsEarly: true }).played.failure?.property).toBe(
-      'a write is answered',
+      'a request is answered',
     );
   });
 

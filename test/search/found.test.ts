@@ -37,17 +37,17 @@ describe('found by fuzzing', () => {
         { after: 'epochProposed by 3', kill: 'all' },
         thenAfter('100ms', { start: [2, 1] }),
         thenAfter('800ms', { start: 3 }),
-        { after: 'epochAccepted by 3', powerOff: 3 },
+        { after: 'ackEpochSent by 3', powerOff: 3 },
         thenAfter('500ms', { start: 3 }),
       ],
     });
-    const { broken, seen } = played(promise, 3, 'recovered', 'epochAccepted');
+    const { broken, seen } = played(promise, 3, 'diskLoaded', 'ackEpochSent');
     expect(broken).toBeNull();
     expect(seen.slice(0, 4)).toMatchObject([
-      { kind: 'recovered', acceptedEpoch: 0 },
-      { kind: 'recovered', acceptedEpoch: 0 },
-      { kind: 'epochAccepted', epoch: 1, currentEpoch: 0 },
-      { kind: 'recovered', acceptedEpoch: 1 },
+      { kind: 'diskLoaded', acceptedEpoch: 0 },
+      { kind: 'diskLoaded', acceptedEpoch: 0 },
+      { kind: 'ackEpochSent', epoch: 1, currentEpoch: 0 },
+      { kind: 'diskLoaded', acceptedEpoch: 1 },
     ]);
   });
 
@@ -65,14 +65,14 @@ describe('found by fuzzing', () => {
         { after: 'leaderLost by 3', kill: 2 },
         thenAfter('10ms', { start: 1 }),
         thenAfter('0s', { freeDisk: 3 }),
-        { after: 'badState by 3', wait: '1s', start: 3 },
+        { after: 'protocolViolation by 3', wait: '1s', start: 3 },
       ],
     });
-    const { broken, seen } = played(foreign, 3, 'badState', 'bootRefused');
-    expect(broken).toBe('no bad state');
+    const { broken, seen } = played(foreign, 3, 'protocolViolation', 'startRefused');
+    expect(broken).toBe('no protocol violation');
     expect(seen).toMatchObject([
-      { kind: 'badState', what: 'truncToUnknown' },
-      { kind: 'bootRefused', reason: 'epochsInconsistent' },
+      { kind: 'protocolViolation', what: 'truncToUnknown' },
+      { kind: 'startRefused', reason: 'epochsInconsistent' },
     ]);
   });
 
@@ -95,16 +95,16 @@ describe('found by fuzzing', () => {
         { after: 'leaderLost by 3', kill: 2 },
         thenAfter('10ms', { start: 1 }),
         thenAfter('0s', { freeDisk: 3 }),
-        { after: 'badState by 3', wait: '1s', start: 3 },
+        { after: 'protocolViolation by 3', wait: '1s', start: 3 },
       ],
     });
-    const { broken, seen } = played(foreign, 3, 'badState', 'bootRefused');
-    expect(broken).toBe('no bad state');
-    expect(seen).toMatchObject([1, 2].map(() => ({ kind: 'badState', what: 'truncToUnknown' })));
+    const { broken, seen } = played(foreign, 3, 'protocolViolation', 'startRefused');
+    expect(broken).toBe('no protocol violation');
+    expect(seen).toMatchObject([1, 2].map(() => ({ kind: 'protocolViolation', what: 'truncToUnknown' })));
     const fixed = { ...foreign, ensemble: { ...foreign.ensemble, variants: [] } };
-    expect(played(fixed, 3, 'syncReceived', 'learnerActive')).toMatchObject({
+    expect(played(fixed, 3, 'syncReceived', 'learnerReady')).toMatchObject({
       broken: null,
-      seen: [{ mode: 'SNAP' }, { mode: 'TRUNC' }, { mode: 'SNAP' }, { kind: 'learnerActive' }],
+      seen: [{ mode: 'SNAP' }, { mode: 'TRUNC' }, { mode: 'SNAP' }, { kind: 'learnerReady' }],
     });
   });
 
@@ -134,9 +134,9 @@ describe('found by fuzzing', () => {
       ],
       until: '5s',
     });
-    const { broken, seen } = played(dialled, 1, 'leaderLost', 'learnerActive');
+    const { broken, seen } = played(dialled, 1, 'leaderLost', 'learnerReady');
     expect(broken).toBeNull();
-    expect(seen.map(({ kind }) => kind)).toEqual(['learnerActive', 'leaderLost', 'learnerActive']);
+    expect(seen.map(({ kind }) => kind)).toEqual(['learnerReady', 'leaderLost', 'learnerReady']);
   });
 
   it('a server that truncated all transactions of an epoch needs none of them: 1.0 is not a transaction', () => {
@@ -152,16 +152,16 @@ describe('found by fuzzing', () => {
         { at: '520ms', restart: 5 },
       ],
     });
-    const { broken, seen } = played(cut, 5, 'acked', 'truncated', 'recovered');
+    const { broken, seen } = played(cut, 5, 'ackSent', 'truncated', 'diskLoaded');
     expect(broken).toBeNull();
     expect(seen.map(({ kind }) => kind)).toEqual([
-      'recovered',
-      'acked',
-      'recovered',
+      'diskLoaded',
+      'ackSent',
+      'diskLoaded',
       'truncated',
-      'recovered',
-      'acked',
-      'acked',
+      'diskLoaded',
+      'ackSent',
+      'ackSent',
     ]);
   });
 
@@ -179,9 +179,9 @@ describe('found by fuzzing', () => {
         { at: '3s', write: { through: 1, path: '/x', value: '1' } },
       ],
     });
-    const { broken, seen } = played(uncut, 3, 'appended', 'logSynced', 'recovered');
+    const { broken, seen } = played(uncut, 3, 'appended', 'logSynced', 'diskLoaded');
     expect(broken).toBeNull();
-    expect(seen.filter(({ kind }) => kind === 'recovered')).toHaveLength(1);
+    expect(seen.filter(({ kind }) => kind === 'diskLoaded')).toHaveLength(1);
     expect(seen.at(-1)?.kind).toBe('logSynced');
   });
 });

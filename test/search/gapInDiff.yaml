@@ -16,5 +16,5 @@ steps:
   - { at: 5s, partition: [[2], [1, 3, 4]] }
 decisions:
   - '1→2 dial quorum #1: 2ms'
-breaks: [total order, prefix consistency, history consistency, restart equals memory]
+breaks: [total order, prefix consistency, history consistency, restart preserves acknowledged state]
 until: 7s

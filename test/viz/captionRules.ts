@@ -44,7 +44,7 @@ const votesAsSaid = (said: string | undefined, servers: readonly number[], seen:
   said === undefined ||
   servers.every((id) =>
     seen
-      .all('roundStart')
+      .all('roundStarted')
       .some(
         ({ node, data }) => node === id && data.vote?.leader === (said.includes('itself') ? id : undefined),
       ),
@@ -71,7 +71,7 @@ export const rules: readonly (readonly [
     `${LIST} starts?( again)?${OWN}`,
     [],
     ([list, again, own], seen) => {
-      const rows = seen.all('roundStart');
+      const rows = seen.all('roundStarted');
       return (
         names(list, nodes(rows)) &&
         votesAsSaid(own, nodes(rows), seen) &&
@@ -83,7 +83,7 @@ export const rules: readonly (readonly [
     `${LIST} looks? for a leader${OWN}`,
     [],
     ([list, own], seen) =>
-      names(list, nodes(seen.all('roundStart'))) && votesAsSaid(own, nodes(seen.all('roundStart')), seen),
+      names(list, nodes(seen.all('roundStarted'))) && votesAsSaid(own, nodes(seen.all('roundStarted')), seen),
   ],
   [
     String.raw`${LIST} (?:gives? up on #(\d+): (?:it has|they have) read nothing for [\d.a-z ]+?|loses? the connection to #(\d+))${OWN}?`,
@@ -140,7 +140,7 @@ export const rules: readonly (readonly [
         list,
         nodes(
           seen
-            .all('epochAccepted')
+            .all('ackEpochSent')
             .filter(
               ({ data }) =>
                 data.leader === Number(id) && data.epoch === Number(epoch) && data.currentEpoch !== null,
@@ -202,7 +202,7 @@ export const rules: readonly (readonly [
     [],
     ([id, epoch, list], seen) =>
       seen
-        .all('leaderActive')
+        .all('leaderEstablished')
         .some(
           ({ node, data }) =>
             node === Number(id) && data.epoch === Number(epoch ?? data.epoch) && names(list, data.voters),
@@ -248,7 +248,7 @@ export const rules: readonly (readonly [
   [
     `${LIST} begins? to serve clients`,
     [],
-    ([list], seen) => names(list, nodes(seen.all('learnerActive').filter(({ i }) => isKey(seen.replay, i)))),
+    ([list], seen) => names(list, nodes(seen.all('learnerReady').filter(({ i }) => isKey(seen.replay, i)))),
   ],
   [
     String.raw`[^#]+ asks #(\d+) to (.*?)(?:\. And at least (\d+) more requests?)?`,

@@ -22,7 +22,7 @@ export interface Step {
 /** A step may not pass over these in silence. */
 const TOLD: readonly (readonly [KnownRow['kind'], RegExp])[] = [
   ['kill', /restarts|killed/],
-  ['leaderActive', /now leads/],
+  ['leaderEstablished', /now leads/],
   ['steppedDown', /steps down|gives up leading/],
   ['leaderLost', /gives? up on|loses? the connection|leaves/],
 ];

@@ -167,7 +167,7 @@ it('a list follows the transactions: what is created and deleted is put in and t
     '9.6s create /z by bob',
     '9.7s delete /a by bob',
   ]);
-  const seen = rowsOf(run, 'delivered').map((row) =>
+  const seen = rowsOf(run, 'applied').map((row) =>
     inspected(run, row)
       .lines.map(({ key }) => key)
       .join(' '),

@@ -56,7 +56,7 @@ it.each(oneIn(6, [2_200_300, 2_201_000, 2_202_000, 2_203_000, 2_204_000, 2_206_0
     const killed = given(run.summary.interventions[0]);
     expect(run.columns.times.slice(0, killed).join()).toBe(before.columns.times.slice(0, killed).join());
     const { row, leader, stoppedUs } = given(failoverIn(run));
-    const established = given(run.keys.findLast(({ id }) => id === 'line.leaderActive'));
+    const established = given(run.keys.findLast(({ id }) => id === 'line.leaderEstablished'));
     expect([leader, stoppedUs]).toEqual([established.node, established.atUs - us]);
     expect(timeAt(run.columns, row)).toBeLessThan(us + 3_000_000);
   },

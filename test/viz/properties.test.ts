@@ -53,7 +53,7 @@ describe('in a run in which all is well', () => {
   });
 
   it('a property that had nothing to check says so', () => {
-    for (const property of ['a write is answered', 'leader completeness'])
+    for (const property of ['a request is answered', 'leader completeness'])
       expect(itemsAt(replay, lastRow).find(({ name }) => name === property)).toMatchObject({
         now: 'notExercised',
         ever: 'notExercised',

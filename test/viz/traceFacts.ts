@@ -34,7 +34,7 @@ export class Facts {
           facts.votes.delete(node),
           facts.stoppedAt.set(node, row.i),
         ]);
-      case 'roundStart':
+      case 'roundStarted':
         return next(({ votes, rounds }) => [
           votes.set(node, row.data.vote?.leader),
           rounds.set(node, row.data.round),

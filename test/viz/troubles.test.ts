@@ -37,7 +37,7 @@ describe('ticks', () => {
     'line.majoritiesRing',
     'line.flapping',
     'line.held',
-    'line.bootRefused',
+    'line.startRefused',
     'line.partitioned',
     'line.cut',
     'line.delayed',
@@ -67,7 +67,7 @@ describe('ticks', () => {
     const labels = (kind: string) =>
       moments.filter((one) => one.kind === kind).map(({ line }) => String(line.node));
     expect(labels('established')).toEqual(
-      rowsTold('line.leaderActive').map((row) => String(rowAt(store, row).node)),
+      rowsTold('line.leaderEstablished').map((row) => String(rowAt(store, row).node)),
     );
     // The first election has a line only for its end.
     expect(labels('elected').length).toBeGreaterThanOrEqual(labels('established').length - 1);

@@ -13,7 +13,6 @@ const COMPUTED = [
   'model/bugs/sentences.ts',
   'model/bugs/texts.ts',
   'model/properties/catalogue.ts',
-  'model/properties/ownTitles.ts',
   'scenarios/run/outages/serviceWatches.ts',
   'scenarios/story/words/eventTables.ts',
   'scenarios/text/zh-CN/records/laterTexts.ts',

@@ -182,11 +182,11 @@ export class Simulation {
       case 'syncDecided':
         this.syncs.set(observation.learner, observation.mode);
         return [];
-      case 'badState':
+      case 'protocolViolation':
         if (observation.what === 'newLeaderAckOfOtherEpoch')
           this.refused.add(epochOf(observation.expected ?? 0));
         return [];
-      case 'leaderActive':
+      case 'leaderEstablished':
         this.established.add(observation.epoch);
         return [];
       case 'steppedDown':
@@ -216,8 +216,8 @@ const watched: ReadonlySet<string> = new Set<ZabObservation['kind']>([
   'stateChanged',
   'phaseChanged',
   'syncDecided',
-  'badState',
-  'leaderActive',
+  'protocolViolation',
+  'leaderEstablished',
   'steppedDown',
   'clientAnswered',
 ]);

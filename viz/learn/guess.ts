@@ -34,7 +34,7 @@ export function guessLesson(
       choices: [...members.map((member) => choiceOf(member, winner, words)), none],
     },
     {
-      at: winner === undefined ? 'end' : { line: 'leaderActive', by: winner.id },
+      at: winner === undefined ? 'end' : { line: 'leaderEstablished', by: winner.id },
       hasLadder: true,
       headline: winner === undefined ? words.noLeader : words.leads(winner.id),
       says: winner === undefined ? words.needsQuorum : '',

@@ -95,7 +95,7 @@ function rowOf(moment: Moment, before: number, { keys, columns, lastRow }: Run):
     ({ id, node, row }) => row > before && id.endsWith(`.${line}`) && (by === undefined || node === by),
   )[skip];
   if (found === undefined) return null;
-  if (line === 'leaderActive') return firstRowAt(columns.times, found.atUs + FOLLOWERS_US) - 1;
+  if (line === 'leaderEstablished') return firstRowAt(columns.times, found.atUs + FOLLOWERS_US) - 1;
   // All that belongs to that event is shown, too.
   return isJustBefore === true
     ? firstRowAt(columns.times, found.atUs) - 1

@@ -31,8 +31,8 @@ export function focusOf(traceRow: TraceRow, sentUs: number): Focus {
     case 'finalizeWaitBroken':
       return heardFrom(focus, row.data.from);
     case 'learnerRegistered':
-    case 'epochAcked':
-    case 'newLeaderAcked':
+    case 'ackEpochReceived':
+    case 'newLeaderAckReceived':
     case 'ackCounted':
     case 'learnerAhead':
       return heardFrom(focus, row.data.learner);

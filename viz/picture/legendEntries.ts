@@ -53,7 +53,7 @@ function servers({ servers: all, quorum }: Cast, { kinds, hasLateStart }: Occurr
     isNeeded,
   });
   const own = words.rooms.legend;
-  const hasElection = kinds.has('roundStart');
+  const hasElection = kinds.has('roundStarted');
   const hasLeader = kinds.has('leaderStarts');
   const goesDown = kinds.has('kill') || kinds.has('powerOff') || kinds.has('exit');
   return {
@@ -62,7 +62,7 @@ function servers({ servers: all, quorum }: Cast, { kinds, hasLateStart }: Occurr
       look('LOOKING', hasElection),
       look('FOLLOWING', hasElection && quorum.voters.length > 1),
       { icon: crownIcon('open'), text: own.elected, isNeeded: hasLeader },
-      { icon: crownIcon('full'), text: own.established, isNeeded: kinds.has('leaderActive') },
+      { icon: crownIcon('full'), text: own.established, isNeeded: kinds.has('leaderEstablished') },
       { icon: crownIcon('deserted'), text: own.deserted, isNeeded: kinds.has('steppedDown') },
       look(
         'OBSERVING',
@@ -109,7 +109,7 @@ function others(
   layers: Layers,
   own: Words['rooms']['legend'],
 ): Group {
-  const hasElection = kinds.has('roundStart');
+  const hasElection = kinds.has('roundStarted');
   return {
     title: own.others,
     entries: [
@@ -126,7 +126,7 @@ function others(
       {
         icon: finalizeIcon,
         text: own.finalizes,
-        isNeeded: kinds.has('finalizeWaitStart'),
+        isNeeded: kinds.has('finalizeWaitStarted'),
       },
       { icon: learnerLinkIcon, text: own.follows, isNeeded: kinds.has('learnerConnects') },
       { icon: slowIcon, text: own.slow, isNeeded: kinds.has('fault delay') },

@@ -113,7 +113,7 @@ export function outcomeRow(
   const own = fault < 0 ? later : later.slice(0, fault);
   const settled = own.findLast(({ parts }) =>
     parts.some(
-      ({ line }) => hasLed && (line?.id === 'line.leaderActive' || line?.id === 'line.learnerActive'),
+      ({ line }) => hasLed && (line?.id === 'line.leaderEstablished' || line?.id === 'line.learnerReady'),
     ),
   );
   return (settled ?? own.at(-1))?.to ?? from;

@@ -94,9 +94,9 @@ export function stepsIn(motions: readonly Motion[], layers: Layers): readonly nu
     if (kind === 'proposal') return !all.some((one) => one.kind === 'commit' && one.zxid === zxid);
     const isTimeout = line?.id === 'line.leaderLost' && line.params.limit !== undefined;
     if (layers.has('clocks'))
-      return isTimeout || /\.(?:paused|learnerDropped|leaderActive)$/.test(line?.id ?? '');
+      return isTimeout || /\.(?:paused|learnerDropped|leaderEstablished)$/.test(line?.id ?? '');
     if (layers.has('promises')) return ABOUT_PROMISES.includes(line?.id) || OUTCOMES.test(line?.id ?? '');
-    if (layers.has('rounds')) return isAboutRounds(line) || line?.id === 'line.leaderActive';
+    if (layers.has('rounds')) return isAboutRounds(line) || line?.id === 'line.leaderEstablished';
     const isWonByData = !layers.has('plain') && (adoptionIn(line)?.reason ?? 'sid') !== 'sid';
     return kind === 'commit' || isWonByData || OUTCOMES.test(line?.id ?? '');
   };
@@ -106,18 +106,18 @@ export function stepsIn(motions: readonly Motion[], layers: Layers): readonly nu
 
 /** Faults, leaders, refusals, and entries that are removed. */
 const OUTCOMES =
-  /\.(?:killed|booted|poweredOff|paused|resumed|partitioned|cut|healed|leaderActive|epochRefused|truncated|databaseReplaced)$/;
+  /\.(?:killed|booted|poweredOff|paused|resumed|partitioned|cut|healed|leaderEstablished|epochRefused|truncated|databaseReplaced)$/;
 
 const ABOUT_ZXIDS: readonly (Line['id'] | undefined)[] = [
   'line.fastForwarded',
   'line.logSynced',
-  'line.delivered',
+  'line.applied',
   'line.snapshotTaken',
 ];
 
 const ABOUT_PROMISES: typeof ABOUT_ZXIDS = [
   'line.epochProposed',
-  'line.epochAccepted',
+  'line.ackEpochSent',
   'line.epochEstablished',
 ];
 

@@ -25,7 +25,7 @@ export function openingRowOf({ summary, columns }: Replay, before = Infinity): n
     before === Infinity && calm.some(({ kind, line }) => kind === 'line' && line?.id === 'line.voteChanged');
   const settled = isAboutVotes
     ? undefined
-    : calm.findLast(({ line }) => /(?:leader|learner)Active/.test(line?.id ?? ''));
+    : calm.findLast(({ line }) => /leaderEstablished|learnerReady/.test(line?.id ?? ''));
   const first = all.findLast(({ row }) => timeAt(columns, row) === timeAt(columns, all[0]?.row ?? 0));
   return lastRowOfEvent(columns, ((action < Infinity && settled) || first)?.row ?? 0);
 }

@@ -76,7 +76,7 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
       const id = poweredIn(row);
       return id === null ? before : withServer(before, id, () => ({ hasPower: true }));
     }
-    case 'recovered':
+    case 'diskLoaded':
       return change({ release: row.data.release });
     case 'pause':
       return change({ isPaused: true });
@@ -86,7 +86,7 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
       return change({ phase: row.data.phase, isServing: row.data.phase === 'broadcast' });
     case 'epochEstablished':
       return change({ ownedEpoch: row.data.epoch });
-    case 'delivered':
+    case 'applied':
       return withServer(before, node, ({ facts }) => ({ facts: applied(facts, row.data.zxid) }));
     case 'leaderStarts':
       return change({ learners: [] });
@@ -96,7 +96,7 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
       return withServer(before, node, ({ learners }) => ({
         learners: learners.filter((_, at) => at !== learners.indexOf(row.data.learner)),
       }));
-    case 'leaderActive':
+    case 'leaderEstablished':
       return change({ supporters: row.data.voters });
     case 'configurationLoaded':
     case 'configurationSeen':
@@ -111,7 +111,7 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
     }
     case 'configurationWritten':
       return row.data.file.startsWith('next') ? change({ forgetsPending: row.data.file !== 'next' }) : before;
-    case 'newLeaderAccepted':
+    case 'newLeaderAckSent':
       return change({ isSynchronized: true });
     case 'leaderLost':
     case 'steppedDown':
@@ -168,7 +168,7 @@ function electionAfter(
   change: (fields: Partial<ServerView>) => ClusterState,
 ): ClusterState {
   switch (row.kind) {
-    case 'roundStart': {
+    case 'roundStarted': {
       const { round, vote } = row.data;
       return change({ ...undecided, state: 'LOOKING', round, vote, candidacy: { row: row.i, round, vote } });
     }
@@ -186,7 +186,7 @@ function electionAfter(
           : { outside: withVoteOf<OutsideVote>(outside, { from, vote, round, state }) },
       );
     }
-    case 'finalizeWaitStart':
+    case 'finalizeWaitStarted':
       return change({ isFinalizing: true });
     case 'finalizeWaitBroken':
     case 'finalizeWaitExpired':

@@ -11,7 +11,7 @@ export function historyAfter(before: ClusterState, row: KnownRow): ClusterState 
   switch (row.kind) {
     case 'committed':
       return { ...before, committed: withZxid(before.committed, row.data.zxid) };
-    case 'leaderActive':
+    case 'leaderEstablished':
       return { ...before, committed: union(before.committed, logOf(before, node).applied) };
     case 'syncDecided': {
       return changed(before, row.data.learner, () => ({ sync: { ...row.data, row: i, leader: node } }));

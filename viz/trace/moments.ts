@@ -33,14 +33,14 @@ function kindOf(line: Line): MomentKind {
     case 'line.elected':
     case 'line.joined':
       return line.params.state === 'LEADING' ? 'elected' : 'other';
-    case 'line.leaderActive':
+    case 'line.leaderEstablished':
       return 'established';
     case 'line.steppedDown':
     case 'line.leaderLost':
       return 'ends';
     case 'line.committed':
     case 'line.committedMany':
-    case 'line.delivered':
+    case 'line.applied':
       return 'commit';
     case 'line.clientAsks':
     case 'line.clientAnswered':
@@ -56,8 +56,8 @@ function kindOf(line: Line): MomentKind {
     case 'line.propertyBroken':
     case 'line.brokenAsExpected':
       return 'broken';
-    case 'line.bootRefused':
-    case 'line.badState':
+    case 'line.startRefused':
+    case 'line.protocolViolation':
     case 'line.notAsExpected':
     case 'line.stopped':
       return 'fault';

@@ -125,20 +125,20 @@ function saidOf({ kind, node, line, sent, shares, isBlocked, rounds }: Happening
       return [line.params.round];
     case 'line.ignored':
       return [rounds];
-    case 'line.epochAccepted':
+    case 'line.ackEpochSent':
       return [line.params.leader, line.params.epoch];
     case 'line.leaderLost':
       return [line.params.leader, line.params.reason, line.params.limit?.ms];
     case 'line.syncDecided':
       return [node, line.params.mode];
-    case 'line.learnerActive':
+    case 'line.learnerReady':
       return [];
     default:
       return null;
   }
 }
 
-const SENDING = ['line.syncDecided', 'line.epochProposed', 'line.epochAccepted'];
+const SENDING = ['line.syncDecided', 'line.epochProposed', 'line.ackEpochSent'];
 
 /** Its row sends its messages. The others are caused by what arrives. */
 const isSending = ({ kind, line }: Happening): boolean =>

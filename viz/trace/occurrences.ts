@@ -24,7 +24,7 @@ export class OccurrencesFound {
     this.kinds.add(row.kind);
     if (row.kind === 'send') this.messages.add(row.data.type);
     else if (row.kind === 'fault') this.kinds.add(`fault ${row.data.kind}`);
-    else if (row.kind === 'recovered') this.releases.add(row.data.release);
+    else if (row.kind === 'diskLoaded') this.releases.add(row.data.release);
     else if (row.kind === 'start') {
       this.firstStartUs ??= row.t;
       this.hasLateStart ||= row.t > this.firstStartUs;

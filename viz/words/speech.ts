@@ -1,5 +1,4 @@
 /** A language that is loaded: the words of the page, and the sentences about a run. The other language is loaded when it is selected. */
-import { propertyTitle } from '../../model/properties/titles.ts';
 import { sayIfHere } from '../../scenarios/text/catalogue.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { loadFirstTelling, loadTelling } from '../../scenarios/text/load.ts';
@@ -38,7 +37,7 @@ export async function loadSpeech(language: Language, isComplete: boolean): Promi
     words: joinWords(first, others),
     isComplete,
     tell: (message) => sayIfHere<Telling['sentences']>(telling, message) ?? '…',
-    englishTitle: (property) => (isComplete && !isEnglish ? propertyTitle(property) : null),
+    englishTitle: (property) => (isComplete && !isEnglish ? property : null),
   };
 }
 

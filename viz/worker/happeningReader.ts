@@ -181,11 +181,11 @@ export class HappeningReader {
     const before = this.all.at(-1)?.line;
     if (line.id === 'line.awaitsRetransmission' && before?.id === 'line.partitioned' && before.atUs === row.t)
       return;
-    if (line.id === 'line.epochAccepted') return this.notePromise(row, line);
+    if (line.id === 'line.ackEpochSent') return this.notePromise(row, line);
     if (line.id === 'line.ignored' && line.params.reason === 'lowerRound') return this.noteOldVote(row, line);
     // A learner has all entries of a DIFF when NEWLEADER arrives, and is drawn dashed until it is active.
     const isSynced = row.kind === 'deliver' && row.data.type === 'newLeader';
-    if ((isSynced || line.id === 'line.learnerActive') && line.weight !== 'key')
+    if ((isSynced || line.id === 'line.learnerReady') && line.weight !== 'key')
       return void this.add('minor', row, { line });
     const isOutdated =
       line.id === 'line.configurationLoaded' && line.params.version < (this.versions.get(row.node) ?? 0);
@@ -205,7 +205,7 @@ export class HappeningReader {
     if (line.id === 'line.epochProposed') this.waiting.set(`leaderInfo ${row.node}`, happening);
   }
 
-  private notePromise(row: KnownRow, line: Extract<Line, { id: 'line.epochAccepted' }>): void {
+  private notePromise(row: KnownRow, line: Extract<Line, { id: 'line.ackEpochSent' }>): void {
     const { leader, epoch, currentEpoch } = line.params;
     const told = this.epochs.get(leader);
     if (told?.epoch !== epoch || currentEpoch === null) return;
@@ -224,7 +224,7 @@ export class HappeningReader {
     const { node: server, i } = row;
     if (line.id === 'line.configurationLoaded') this.loaded.set(server, i);
     const isTold = (this.loaded.get(server) ?? -1) > (this.stopped.get(server) ?? -1);
-    return isTold && line.id === 'line.started' && row.kind === 'roundStart'
+    return isTold && line.id === 'line.started' && row.kind === 'roundStarted'
       ? { ...line, id: 'line.roundStarted', params: { server, ...row.data } }
       : line;
   }

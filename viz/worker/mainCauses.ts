@@ -123,13 +123,13 @@ function isRestart({ row }: Line, columns: Columns): boolean {
 }
 
 const byRow = (a: { readonly row: number }, b: { readonly row: number }): number => a.row - b.row;
-const isLeading = ({ id }: Line): boolean => id === 'line.leaderActive';
+const isLeading = ({ id }: Line): boolean => id === 'line.leaderEstablished';
 const firstClause = (text: string): string => text.replace(/[,:，：（].*/, '');
 
 /** An election is one cause: the line in which its leader is established. */
 const isTelling = (line: Line): boolean =>
   !['start', 'vote', 'elected', 'client'].includes(momentOf(line).kind) &&
-  !/client|session|request|(?:sent|received)$/i.test(line.id) &&
+  !/client|session|request|(?<!ack|ackEpoch)(?:sent|received)$/i.test(line.id) &&
   !/^line\.(?:round|wait|asksAgain|elected|joined|epoch(?:Proposed|Established))/.test(line.id);
 
 /** Plays the run again. @returns The line of each step of the story, and whose step it is. */

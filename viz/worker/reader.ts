@@ -193,7 +193,7 @@ export class Reader {
     const { seen } = this.run.world;
     if (seen.length === 0) return undefined;
     const observed = seen.filter(({ process }) => process === node);
-    const applied = observed.findLast(({ kind }) => kind === 'delivered' || kind === 'truncated');
+    const applied = observed.findLast(({ kind }) => kind === 'applied' || kind === 'truncated');
     return (applied ?? observed[0])?.row;
   }
 

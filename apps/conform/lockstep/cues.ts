@@ -177,8 +177,8 @@ export class Cues {
   private ofProcess(row: TraceRow): readonly Action[] {
     const { kind, node } = row;
     switch (kind) {
-      case 'recovered':
-      case 'bootRefused':
+      case 'diskLoaded':
+      case 'startRefused':
         if (this.running.has(node)) return [];
         this.running.add(node);
         this.lives.set(node, (this.lives.get(node) ?? 0) + 1);
@@ -240,11 +240,11 @@ export class Cues {
   private endOf(row: TraceRow): Action {
     const { kind, node, i } = row;
     if (kind === 'exit') {
-      const isRefused = this.sameEvent(row, -1).some((other) => other.kind === 'bootRefused');
+      const isRefused = this.sameEvent(row, -1).some((other) => other.kind === 'startRefused');
       return { do: 'exit', code: isRefused ? null : (fieldsOf(row).code ?? 0) };
     }
     const next = fieldsOf(
-      this.rows.find((one) => one.i > i && one.node === node && one.kind === 'recovered'),
+      this.rows.find((one) => one.i > i && one.node === node && one.kind === 'diskLoaded'),
     );
     const disk = this.diskAfter(row.event, node);
     const before = (kind === 'powerOff' && this.before.get(node)) || disk;

@@ -78,7 +78,7 @@ export function scriptOf(resolved: ResolvedScenario, run: ZabRun): Script {
   const waits = waitsIn(rows, story.handOver.kind !== 'constant' || story.handOver.us > 1);
   const awaited = new Set(cues.map((cue) => cue.do === 'step' && cue.awaited?.i));
   const isStep = ({ row, id }: Line): boolean =>
-    /\.(?:client(?:Asks|Answered|WritesMany)|requestAnswered|held|leaderActive)$/.test(id) ||
+    /\.(?:client(?:Asks|Answered|WritesMany)|requestAnswered|held|leaderEstablished)$/.test(id) ||
     awaited.has(row) ||
     (!/\.(?:step|linkChanged)$/.test(id) &&
       [row, rows[row]?.cause].some((at) => rows[at ?? -1]?.kind === 'fault'));

@@ -23,7 +23,7 @@ const DOWN: readonly Line['id'][] = ['line.killed', 'line.poweredOff', 'line.exi
 /** A process is down until it has read its disk, and a message is held later than its step. Other ends are in the list of faults in force. */
 function ends(later: Line, span: FaultSpan): boolean {
   const { line } = span;
-  if (later.id === 'line.recovered' || later.id === 'line.resumed')
+  if (later.id === 'line.diskLoaded' || later.id === 'line.resumed')
     return DOWN.includes(line.id) && later.node === line.node;
   if (later.id === 'line.released')
     return line.id === 'line.held' && concerns(span, later.params.from) && concerns(span, later.params.to);

@@ -1,6 +1,7 @@
 /** Reads a file written by `--trace`. Each line and their number are checked. */
 import { isUtf8 } from 'node:buffer';
 import { TRACE_VERSION, type TraceRow } from '../../../sim/index.ts';
+import { currentName, withCurrentNames } from '../../../scenarios/story/oldNames.ts';
 import { TRACE_LINE_BYTES_MAX } from '../../../scenarios/run/readTraceStory.ts';
 import { count, fits, type Keyed, number, object, text } from '../../../scenarios/story/shape/typed.ts';
 import { InputError } from '../../terminal/errors.ts';
@@ -87,7 +88,9 @@ function readRow(text: string, index: number): TraceRow | null {
   if (row === null || row['i'] !== index || typeof row['kind'] !== 'string') return null;
   if (!rowIntegers.every((key) => Number.isSafeInteger(row[key]))) return null;
   // All fields except `data`, which may be anything, have been checked.
-  return row as unknown as TraceRow;
+  const stored = withCurrentNames(row as unknown as TraceRow);
+  const kind = currentName('events', stored.kind);
+  return kind === stored.kind ? stored : { ...stored, kind, data: { ...(stored.data as object), kind } };
 }
 
 function parseObject(text: string): Keyed | null {

@@ -5,7 +5,6 @@ import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';
 import { type Drawn, numberIn, STUCK, type Subject } from '../../../search/subject.ts';
 import { LOOP } from '../../../search/programs/programSubject.ts';
-import { propertyTitle } from '../../../model/properties/titles.ts';
 import { verbIn } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
@@ -83,7 +82,7 @@ function isBeforeService(story: Scenario, { atUs }: Failure): boolean {
 }
 
 export const builtInMeant = (violated: Violated | false): string | undefined =>
-  propertyNames.find((name) => name === violated || propertyTitle(name) === violated);
+  propertyNames.find((name) => name === violated);
 
 const saysIt = (violated: string | RegExp, text: string): boolean =>
   typeof violated === 'string' ? text.includes(violated) : text.search(violated) >= 0;
@@ -119,7 +118,7 @@ async function needsFaults(subject: Subject, claim: TestTarget, { story }: Drawn
 export function violatedFor({ property, message }: Failure, { properties }: TestTarget): string {
   if (properties.length === 1 && properties.includes(property)) return 'true';
   const [line = ''] = (message ?? '').replace(/^KeeperError: /, '').split('\n');
-  const text = propertyNames.includes(property) ? propertyTitle(property) : line || property;
+  const text = propertyNames.includes(property) ? property : line || property;
   return `'${text.replaceAll(/['\\]/g, '\\$&')}'`;
 }
 

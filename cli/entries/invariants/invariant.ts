@@ -23,7 +23,6 @@ import { forUser, testContext, TestReport } from './report.ts';
 import { type Search, searchOf, type Setting as SearchSetting, watching } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
 import { performance } from 'node:perf_hooks';
-import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { runSearch, type Surroundings } from '../../search/runSearch.ts';
 import type { SearchPlan } from '../../../search/driver.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
@@ -221,7 +220,7 @@ class Test {
         story.steps.length === drawn.story.steps.length && !isLate(failure) && stopped === null
           ? []
           : (record.facts ?? []),
-      steps: writeSteps(withShownNames(story)),
+      steps: writeSteps(story),
       ...report.save(exhibit, drawn.kept),
     };
   }

@@ -29,7 +29,7 @@ const EVENTS: Readonly<Record<string, string>> = {
   committed: 'the commit of',
   configurationActivated: 'the activation of',
   epochEstablished: 'the choice of',
-  epochAccepted: 'the promise for',
+  ackEpochSent: 'the promise for',
   newLeaderAckSent: 'the ACK of NEWLEADER for',
   leaderEstablished: 'the start of',
   learnerReady: 'the end of synchronisation in',

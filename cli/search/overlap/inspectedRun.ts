@@ -25,7 +25,6 @@ import { fileWord } from '../failureFolder.ts';
 import { type Origin, originOf } from '../failureReport.ts';
 import type { FuzzSetting } from '../fuzzOptions.ts';
 import { overlapMessage, type Party } from './texts.ts';
-import { withShownNames } from '../../../scenarios/story/words/shownNames.ts';
 import { unlessThrown } from '../../../sim/data/thrown.ts';
 
 export interface Chosen {
@@ -173,9 +172,7 @@ export function waysToOpen(
   if (!isSaving) return [...viewing, context.text(overlapMessage('overlap.toSave'))];
   const name = [...originOf(setting, kept).words, String(setting.first), kind].map(fileWord).join('-');
   // A drawn step may find nothing to act on, which would leave `run` without a verdict.
-  const text = writeStory(
-    withShownNames({ ...story, steps: story.steps.map((step) => ({ ...step, optional: true })) }),
-  );
+  const text = writeStory({ ...story, steps: story.steps.map((step) => ({ ...step, optional: true })) });
   const command = commandOnFile('run', kept.folder.keep(name, text, '.yaml'));
   if (command === null) return viewing;
   return [...viewing, context.text(overlapMessage('overlap.saved')), `  ${paint.cyan(oneLine(command))}`];

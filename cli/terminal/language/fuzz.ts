@@ -1,6 +1,5 @@
 /** Texts of `fuzz`, `replay`, `explain` and `shrink`: English. */
 import { alternatives, count, grouped, list } from '../../../scenarios/text/format.ts';
-import { propertyTitle } from '../../../model/properties/titles.ts';
 
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `: did you mean "${suggestion}"?`;
@@ -153,7 +152,7 @@ export const fuzzInEnglish = {
   'capsule.holds': (p: { property: string; objection: string | null }) =>
     `no longer violated: the property "${p.property}"${p.objection === null ? '' : `. An assertion of the model failed first: ${p.objection}`}`,
   'capsule.gone': (p: { path: string; by: string; own: string; property: string | null }) =>
-    `${p.path}: warning: zablab ${p.by} recorded this failure. In ${p.own} the story runs differently, and ${p.property === null ? 'does not repeat it' : `no longer violates "${propertyTitle(p.property)}"`}`,
+    `${p.path}: warning: zablab ${p.by} recorded this failure. In ${p.own} the story runs differently, and ${p.property === null ? 'does not repeat it' : `no longer violates "${p.property}"`}`,
   'capsule.ownChanged': (p: { property: string }) =>
     `the run has changed, and only the test that states this property can check it: ${p.property}`,
 

@@ -36,9 +36,9 @@ export const EXPIRING = [
   'sessionExpired',
   'proposed',
   'committed',
-  'delivered',
-  'leaderActive',
-  'recovered',
+  'applied',
+  'leaderEstablished',
+  'diskLoaded',
 ] as const;
 
 type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
@@ -67,15 +67,15 @@ export function expiriesAfter(
     case 'proposed':
       return { decided: withProposal(decided, process, data as Of<typeof kind>), ended: [] };
     case 'committed':
-    case 'delivered': {
+    case 'applied': {
       const { zxid } = data as Of<typeof kind>;
-      return settled(decided, [String(zxid)], zxid, ({ isAlone }) => isAlone === (kind === 'delivered'));
+      return settled(decided, [String(zxid)], zxid, ({ isAlone }) => isAlone === (kind === 'applied'));
     }
-    case 'leaderActive': {
+    case 'leaderEstablished': {
       const { zxid, epoch } = data as Of<typeof kind>;
       return settled(decided, decided.keys(), zxid, (one) => epochOf(one.zxid ?? 0) < epoch);
     }
-    case 'recovered':
+    case 'diskLoaded':
       return settled(decided, decided.keys(), (data as Of<typeof kind>).zxid, ({ isAlone }) => isAlone);
     default:
       return { decided, ended: [] };

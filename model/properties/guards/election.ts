@@ -16,9 +16,9 @@ export interface Before {
 }
 
 export const electionGuards: Guards<Before> = {
-  watches: ['roundStart', 'input main', 'finalizeWaitExpired', 'backOff'],
+  watches: ['roundStarted', 'input main', 'finalizeWaitExpired', 'backedOff'],
   judge({ kind, data }, server, call, before) {
-    if (kind === 'roundStart') {
+    if (kind === 'roundStarted') {
       const { round, vote } = data as Of<typeof kind>;
       const [guard, expected, last] = ['firstVote', ownVote(server), server.currentVote.round] as const;
       // A change of members begins the rounds anew.
@@ -30,7 +30,7 @@ export const electionGuards: Guards<Before> = {
       return isSentToAll(server, call) ? null : { guard, what: 'unsent' };
     }
     if (before === undefined) return null;
-    if (kind === 'backOff') {
+    if (kind === 'backedOff') {
       const nextMs = Math.min(2 * before.election.pollMs, server.config.maxNotificationInterval);
       if ((data as Of<typeof kind>).resent && !isSentToAll(server, call))
         return { guard: kind, what: 'unsent' };

@@ -32,12 +32,12 @@ export const establishmentGuards: Guards<Heard> = {
     'leaderStarts',
     'learnerRegistered',
     'epochProposed',
-    'epochAcked',
+    'ackEpochReceived',
     'learnerAhead',
     'syncDecided',
     'epochEstablished',
-    'newLeaderAcked',
-    'leaderActive',
+    'newLeaderAckReceived',
+    'leaderEstablished',
     'learnerDropped',
     'steppedDown',
     'configurationSeen',
@@ -62,7 +62,7 @@ export const establishmentGuards: Guards<Heard> = {
         return mayChooseEpoch(server, heard.registered)
           ? null
           : { guard: 'epochQuorum', epoch, voters: heard.registered };
-      case 'epochAcked':
+      case 'ackEpochReceived':
         return judgePromise(data as Of<typeof kind>, server, role, heard);
       case 'learnerAhead': {
         const { learner: peer, theirs } = data as Of<typeof kind>;
@@ -74,9 +74,9 @@ export const establishmentGuards: Guards<Heard> = {
         return role.step === 'broadcast' || mayChooseEpoch(server, heard.promised)
           ? null
           : { guard: 'promiseQuorum', epoch, voters: heard.promised };
-      case 'newLeaderAcked':
+      case 'newLeaderAckReceived':
         return judgeAck(data as Of<typeof kind>, server, role, heard, call);
-      case 'leaderActive':
+      case 'leaderEstablished':
         if (!mayServe(server, heard.synced)) return { guard: 'historyQuorum', epoch, voters: heard.synced };
         return server.currentEpoch === epoch ? null : { guard: 'historyQuorum', what: 'oldEpoch', epoch };
       default:
@@ -98,8 +98,9 @@ export const establishmentGuards: Guards<Heard> = {
       };
     }
     const { history, seenVersion, former, registered, promised, synced } = heard;
-    const isPromise = kind === 'epochAcked' && isNewPromise(data as Of<typeof kind>);
-    const isAck = kind === 'newLeaderAcked' && (data as Of<typeof kind>).zxid === makeZxid(role.epoch, 0);
+    const isPromise = kind === 'ackEpochReceived' && isNewPromise(data as Of<typeof kind>);
+    const isAck =
+      kind === 'newLeaderAckReceived' && (data as Of<typeof kind>).zxid === makeZxid(role.epoch, 0);
     // A proposal can outlive only the change that is committed before it.
     const isChange = kind === 'configurationActivated';
     return {
@@ -132,7 +133,7 @@ const mayChooseEpoch = (server: Checked, ids: readonly number[]): boolean =>
 const mayServe = (server: Checked, ids: readonly number[]): boolean =>
   isJointQuorum(server, ids) || hasEnoughHeads(server, ids);
 
-const isNewPromise = ({ currentEpoch, zxid }: Of<'epochAcked'>): boolean =>
+const isNewPromise = ({ currentEpoch, zxid }: Of<'ackEpochReceived'>): boolean =>
   currentEpoch !== null && currentEpoch >= 0 && zxid >= 0;
 
 /** What only a pending voter has is not committed. */
@@ -159,7 +160,12 @@ function judgeRegistration(
     : null;
 }
 
-function judgePromise(acked: Of<'epochAcked'>, server: Checked, role: LeaderRole, heard: Heard): Broken {
+function judgePromise(
+  acked: Of<'ackEpochReceived'>,
+  server: Checked,
+  role: LeaderRole,
+  heard: Heard,
+): Broken {
   const { learner: peer, currentEpoch, zxid } = acked;
   if (currentEpoch !== null && isAhead(server, peer, { currentEpoch, zxid }, heard))
     return { guard: 'ahead', peer };
@@ -172,7 +178,7 @@ function judgePromise(acked: Of<'epochAcked'>, server: Checked, role: LeaderRole
 }
 
 function judgeAck(
-  { learner, zxid, counted }: Of<'newLeaderAcked'>,
+  { learner, zxid, counted }: Of<'newLeaderAckReceived'>,
   server: Checked,
   { step, epoch, isQuorumFormed }: LeaderRole,
   { synced }: Heard,

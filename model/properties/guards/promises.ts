@@ -9,7 +9,7 @@ const misreported = (field: string, found: unknown, expected: unknown): Broken =
 /** Remembers the accepted epoch. */
 export const promiseGuards: Guards<number> = {
   bug: 'promise-twice',
-  watches: ['input quorum', 'epochAccepted', 'epochRefused', 'newLeaderAccepted'],
+  watches: ['input quorum', 'ackEpochSent', 'epochRefused', 'newLeaderAckSent'],
   judge({ kind, data }, server, { outbox }, promised) {
     if (kind === 'input quorum') {
       const info = effectsIn(outbox, 'send')[0]?.payload as PacketOf<'followerInfo'> | undefined;
@@ -20,15 +20,15 @@ export const promiseGuards: Guards<number> = {
       );
     }
     if (promised === undefined) return null;
-    const { leader: peer, epoch } = data as Of<'epochAccepted' | 'epochRefused' | 'newLeaderAccepted'>;
+    const { leader: peer, epoch } = data as Of<'ackEpochSent' | 'epochRefused' | 'newLeaderAckSent'>;
     if (kind === 'epochRefused') return epoch < promised ? null : { guard: 'refusal', peer, epoch };
     const field =
-      kind === 'newLeaderAccepted' && epoch >= promised && server.acceptedEpoch === epoch
+      kind === 'newLeaderAckSent' && epoch >= promised && server.acceptedEpoch === epoch
         ? 'currentEpoch'
         : 'acceptedEpoch';
     const found = epoch < promised ? promised : server[field];
     if (found !== epoch) return { guard: 'promised', peer, epoch, field, found };
-    if (kind === 'newLeaderAccepted') return null;
+    if (kind === 'newLeaderAckSent') return null;
     const sent = effectsIn(outbox, 'send')[0]?.payload as PacketOf<'ackEpoch'> | undefined;
     if (epoch === promised && sent?.currentEpoch !== null) return { guard: 'promiseOnce', peer, epoch };
     const { role, isUntrusted, database, currentEpoch } = server;

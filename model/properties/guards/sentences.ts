@@ -4,7 +4,7 @@ export const guardSentences = {
   firstVote: 'Server {server} begins an election in round {round}, after it has decided in round {last}',
   order: 'After a vote of {peer}, server {server} chooses {vote} instead of {expected}',
   answer: 'Server {server} sends a needless answer to a vote of {peer}',
-  backOff: 'Server {server} sets its wait for votes to {found} ms instead of {expected} ms',
+  backedOff: 'Server {server} sets its wait for votes to {found} ms instead of {expected} ms',
   round: 'After a vote of {peer}, server {server} is in round {round} instead of {expected}',
   counting: 'Server {server} miscounts the vote of {peer}',
   lastWait: 'Server {server} overlooks a better vote of {peer} in its finalize wait',
@@ -64,8 +64,8 @@ export const guardSentences = {
   unasked: 'Server {server} truncates its log after {zxid} without a TRUNC',
   exit: 'Server {server} exits, and no fault explains that',
   logUnreadable: 'Server {server} cannot read its log, and no fault explains that',
-  recovered: 'Server {server} does not trust its database, although it has a log',
-  learnerActive: 'Server {server} serves, and still does not trust its database',
+  diskLoaded: 'Server {server} does not trust its database, although it has a log',
+  learnerReady: 'Server {server} serves, and still does not trust its database',
 };
 
 export type GuardName = keyof typeof guardSentences;

@@ -14,16 +14,16 @@ export const synchronizationGuards: Guards<number> = {
     'syncDecided',
     'truncated',
     'leaderLost',
-    'newLeaderAccepted',
+    'newLeaderAckSent',
     'syncReceived',
-    'recovered',
+    'diskLoaded',
     'clockChange',
   ],
   remember: ({ kind }, { elapsedUs }) => (kind === 'syncReceived' ? elapsedUs : undefined),
   judge({ kind, data }, server, { outbox }, sinceUs) {
     const { role, release, log } = server;
     const { history } = server.database.tree;
-    if (kind === 'newLeaderAccepted') return release.gapsRefused ? judgeHistory(server, outbox) : null;
+    if (kind === 'newLeaderAckSent') return release.gapsRefused ? judgeHistory(server, outbox) : null;
     if (kind === 'leaderLost') {
       const { reason } = data as Of<typeof kind>;
       const { initLimit, tickTime } = server.config;

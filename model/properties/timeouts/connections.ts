@@ -112,7 +112,7 @@ export function onRegistered(
 /** A learner that had promised the epoch before, or does not trust its database, is not counted. */
 export function onEpochAccepted(
   known: Connections,
-  { currentEpoch, zxid }: Of<'epochAccepted'>,
+  { currentEpoch, zxid }: Of<'ackEpochSent'>,
   scene: Scene,
 ): void {
   const line = lineOf(known, scene.seen.process);

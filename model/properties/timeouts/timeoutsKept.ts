@@ -48,9 +48,9 @@ type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
 const NONE: readonly never[] = [];
 
 const VOTING: ReadonlySet<string> = new Set<Watched>([
-  'roundStart',
-  'backOff',
-  'finalizeWaitStart',
+  'roundStarted',
+  'backedOff',
+  'finalizeWaitStarted',
   'finalizeWaitRenewed',
   'finalizeWaitBroken',
 ]);
@@ -85,22 +85,22 @@ export const timeoutsKept = {
       'clockChange',
       'diskFault',
       'stateChanged',
-      'roundStart',
+      'roundStarted',
       'connectionEstablished',
-      'backOff',
-      'finalizeWaitStart',
+      'backedOff',
+      'finalizeWaitStarted',
       'finalizeWaitRenewed',
       'finalizeWaitBroken',
       'finalizeWaitExpired',
       'connectFailed',
       'learnerRegistered',
       'epochProposed',
-      'epochAccepted',
+      'ackEpochSent',
       'epochEstablished',
       'syncReceived',
-      'newLeaderAcked',
-      'leaderActive',
-      'learnerActive',
+      'newLeaderAckReceived',
+      'leaderEstablished',
+      'learnerReady',
       'proposed',
       'learnerDropped',
       'leaderLost',
@@ -146,9 +146,9 @@ export const timeoutsKept = {
       if (VOTING.has(kind)) noteVoting(ghost, seen);
       // On a new connection a server repeats its last vote, which may name a leader before.
       if (kind === 'connectionEstablished' && ghost.leaders.length > 0) ghost.cleanUs = NEVER;
-      if (kind === 'roundStart' || kind === 'connectionEstablished') return null;
+      if (kind === 'roundStarted' || kind === 'connectionEstablished') return null;
       // Tuned: these are most of the rows, and most need nothing else.
-      if (kind === 'backOff' && quiet.calm === null) return null;
+      if (kind === 'backedOff' && quiet.calm === null) return null;
       if (kind === 'finalizeWaitRenewed') return noteLastWait(ghost, seen);
       if (kind !== 'proposed') return judge(ghost, sceneOf(ghost, seen, states, quiet));
       if (seen.process !== ghost.proposer) return null;
@@ -187,17 +187,17 @@ function judge(ghost: Ghost, scene: Scene): Finding | null {
 /** A wait begins or ends with each of these. */
 const SHOW_TIMERS: ReadonlySet<string> = new Set<Watched>([
   'stateChanged',
-  'backOff',
-  'finalizeWaitStart',
+  'backedOff',
+  'finalizeWaitStarted',
   'finalizeWaitBroken',
   'connectFailed',
   'learnerRegistered',
   'epochProposed',
-  'epochAccepted',
+  'ackEpochSent',
   'syncReceived',
-  'newLeaderAcked',
-  'leaderActive',
-  'learnerActive',
+  'newLeaderAckReceived',
+  'leaderEstablished',
+  'learnerReady',
   'sessionChanged',
   'sessionExpired',
 ]);
@@ -206,27 +206,27 @@ const SHOW_TIMERS: ReadonlySet<string> = new Set<Watched>([
 function judgeWait(ghost: Ghost, scene: Scene): Finding | null {
   const { kind, process, atUs, data } = scene.seen;
   switch (kind) {
-    case 'finalizeWaitStart':
+    case 'finalizeWaitStarted':
       return noteLastWait(ghost, scene.seen);
     case 'finalizeWaitExpired':
       return onLastWaitEnded(ghost, scene);
     case 'finalizeWaitBroken':
-    case 'newLeaderAcked':
+    case 'newLeaderAckReceived':
       return null;
     case 'syncReceived':
       return onTruncRefused(data as Of<typeof kind>, scene);
-    case 'backOff':
+    case 'backedOff':
       return onBackOff(ghost, scene);
     case 'sessionChanged':
       return onOpened(ghost, data as Of<typeof kind>, scene);
     case 'sessionExpired':
       return onExpired(ghost, data as Of<typeof kind>, scene);
-    case 'leaderActive':
+    case 'leaderEstablished':
       noteChange(ghost, atUs);
       noteServing(ghost, process);
       onEstablished(ghost, scene);
       return onWaitEnded(ghost, scene);
-    case 'learnerActive':
+    case 'learnerReady':
       noteChange(ghost, atUs);
       noteServing(ghost, process);
       return onLearnerActive(ghost, scene);
@@ -267,7 +267,7 @@ function note(ghost: Ghost, scene: Scene): void {
       return noteTry(ghost, process, (data as Of<typeof kind>).triesLeft);
     case 'learnerRegistered':
       return onRegistered(ghost, data as Of<typeof kind>, scene);
-    case 'epochAccepted':
+    case 'ackEpochSent':
       return onEpochAccepted(ghost, data as Of<typeof kind>, scene);
     case 'clockChange':
     case 'diskFault':
@@ -296,7 +296,7 @@ function noteChange(ghost: Ghost, atUs: number): void {
 
 function noteDisturbance(ghost: Ghost, scene: Scene): void {
   const { seen, states, quiet } = scene;
-  if (seen.kind === 'recovered' && asServer(states.stateOf(seen.process))?.config.isOwn)
+  if (seen.kind === 'diskLoaded' && asServer(states.stateOf(seen.process))?.config.isOwn)
     ghost.hasOwnSettings = true;
   // A partition has a row for each link, and all rows of an event come with the same states.
   if (seen.kind !== 'fault' && ghost.lookedIn === quiet.disturbedIn) return;

@@ -33,7 +33,7 @@ export function startFinalizeWait(self: Server, election: Election, out: ZabOutb
   if (isOn(self.config, 'no-finalize-wait')) return onFinalizeTimeout(self, out);
   out.cancelTimer('poll');
   out.setTimer('finalize', FINALIZE_WAIT_MS * 1_000);
-  out.observe({ kind: 'finalizeWaitStart', ms: FINALIZE_WAIT_MS });
+  out.observe({ kind: 'finalizeWaitStarted', ms: FINALIZE_WAIT_MS });
 }
 
 /**

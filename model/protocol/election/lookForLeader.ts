@@ -31,7 +31,7 @@ export function lookForLeader(self: Server, out: ZabOutbox): void {
     pollMs: self.config.minNotificationInterval,
     finalizing: null,
   });
-  out.observe({ kind: 'roundStart', round: self.logicalClock, vote: self.proposal });
+  out.observe({ kind: 'roundStarted', round: self.logicalClock, vote: self.proposal });
   sendNotifications(self, out);
   out.resume('main');
   out.setTimer('poll', self.config.minNotificationInterval * 1_000);

@@ -105,6 +105,6 @@ export function onPollTimeout(self: Server, out: ZabOutbox): void {
   else connectAll(self, out);
   const nextMs = Math.min(2 * pollMs, self.config.maxNotificationInterval);
   setElection(self, { recvset, outOfElection, pollMs: nextMs, finalizing });
-  out.observe({ kind: 'backOff', nextMs, resent });
+  out.observe({ kind: 'backedOff', nextMs, resent });
   if (!isDialling(self, 'main')) out.setTimer('poll', nextMs * 1_000);
 }

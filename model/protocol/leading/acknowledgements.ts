@@ -79,7 +79,7 @@ export function joinEpochAck(
   const role = leaderRole(self);
   if (role.isElectionFinished) return true;
   const counted = (currentEpoch ?? -1) !== -1 && zxid !== -1 && countsInDiscovery(self, sid);
-  if (sid !== self.id) out.observe({ kind: 'epochAcked', learner: sid, currentEpoch, zxid, counted });
+  if (sid !== self.id) out.observe({ kind: 'ackEpochReceived', learner: sid, currentEpoch, zxid, counted });
   const electing = counted ? withSid(role.electing, sid) : role.electing;
   setLeader(self, { electing });
   if (!electing.includes(self.id) || !isQuorumForEpoch(self, electing)) return false;
@@ -106,7 +106,7 @@ export function joinNewLeader(self: Server, sid: number, zxid: number, out: ZabO
   const role = leaderRole(self);
   if (role.isQuorumFormed) return true;
   const isCounted = counts(self, sid) || votesInPending(self, sid) || self.release.observersAckHistory;
-  if (sid !== self.id) out.observe({ kind: 'newLeaderAcked', learner: sid, zxid, counted: isCounted });
+  if (sid !== self.id) out.observe({ kind: 'newLeaderAckReceived', learner: sid, zxid, counted: isCounted });
   const newLeaderAcks = isCounted ? withSid(role.newLeaderAcks, sid) : role.newLeaderAcks;
   const isUnchecked = sid === self.id && isOn(self.config, 'ZOOKEEPER-1144');
   const isQuorumFormed =

@@ -71,7 +71,7 @@ const mayCommit = ({ config }: Server, { hasHandedOver }: LeaderRole): boolean =
 
 function observeUnknown({ outstanding }: Proposals, peer: number, zxid: Zxid, out: ZabOutbox): void {
   const expected = outstanding[0]?.record.zxid ?? null;
-  out.observe({ kind: 'badState', class: 'ack', what: 'ackUnknown', peer, zxid, expected });
+  out.observe({ kind: 'protocolViolation', class: 'ack', what: 'ackUnknown', peer, zxid, expected });
 }
 
 /** @returns Whether it is committed now. A `reconfig` is once its files are written. */

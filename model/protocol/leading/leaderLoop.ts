@@ -32,7 +32,7 @@ export function startUp(self: Server, out: ZabOutbox): void {
   editProposals(self).lastCommitted = zxid;
   const { history } = self.database.tree;
   out.observe({
-    kind: 'leaderActive',
+    kind: 'leaderEstablished',
     epoch: role.epoch,
     voters: role.newLeaderAcks,
     zxid: history.last()?.zxid ?? 0,

@@ -165,7 +165,7 @@ function readServingPacket(
       return out.post('prep', { type: 'submitted', request: packet.request, connection });
     default:
       return out.observe({
-        kind: 'badState',
+        kind: 'protocolViolation',
         class: 'message',
         what: 'unexpectedPacket',
         peer: sid,
@@ -246,13 +246,20 @@ function onNewLeaderAck(
   const expected = makeZxid(role.epoch, 0);
   if (zxid !== expected && !role.isQuorumFormed) {
     const { sid: peer } = handler;
-    out.observe({ kind: 'badState', class: 'ack', what: 'newLeaderAckOfOtherEpoch', peer, zxid, expected });
-    out.observe({ kind: 'newLeaderAcked', learner: peer, zxid, counted: false });
+    out.observe({
+      kind: 'protocolViolation',
+      class: 'ack',
+      what: 'newLeaderAckOfOtherEpoch',
+      peer,
+      zxid,
+      expected,
+    });
+    out.observe({ kind: 'newLeaderAckReceived', learner: peer, zxid, counted: false });
     return afterNewLeaderAck(self, handler, out);
   }
   setHandler(self, handlerWith(handler, { step: 'newLeaderQuorum' }));
   if (role.isQuorumFormed) {
-    out.observe({ kind: 'newLeaderAcked', learner: handler.sid, zxid, counted: false });
+    out.observe({ kind: 'newLeaderAckReceived', learner: handler.sid, zxid, counted: false });
     return resume(self, handler.connection, out);
   }
   const isFormed = joinNewLeader(self, handler.sid, zxid, out);

@@ -141,7 +141,7 @@ function answerEpoch(
 ): void {
   const { leader, connection } = learnerRole(self);
   assert(connection !== null, 'who answers is connected');
-  out.observe({ kind: 'epochAccepted', leader, epoch, currentEpoch, zxid });
+  out.observe({ kind: 'ackEpochSent', leader, epoch, currentEpoch, zxid });
   const ack: PacketOf<'ackEpoch'> = { type: 'ackEpoch', zxid, currentEpoch };
   out.send(connection, self.needsSnapshot ? { ...ack, needsSnapshot: true } : ack);
   setStage(self, { kind: 'awaitingSync', epoch });

@@ -67,7 +67,7 @@ export function onCommitted(self: Server, record: LogRecord, out: ZabOutbox): vo
   if (refusesGap(self, record)) return dieOfGap(self, record, out);
   const at = self.database.tree.history.length;
   self.database = applied(self.database, asApplied(self, record), self);
-  out.observe({ kind: 'delivered', zxid: record.zxid, record, at });
+  out.observe({ kind: 'applied', zxid: record.zxid, record, at });
   if (self.role.kind === 'leading') {
     const { toBeApplied } = self.role.proposals;
     const isOldest = toBeApplied.first()?.zxid === record.zxid;
@@ -117,7 +117,14 @@ function answerReadersAlone(self: Server, { zxid }: LogRecord, out: ZabOutbox): 
 /** An exception in the thread that applies: the server is in state ERROR, and its main thread leaves the role. */
 function dieOfGap(self: Server, { zxid }: LogRecord, out: ZabOutbox): void {
   const expected = maxCommittedLog(self.database.committedLog) + 1;
-  out.observe({ kind: 'badState', class: 'state', what: 'committedLogGap', peer: self.id, zxid, expected });
+  out.observe({
+    kind: 'protocolViolation',
+    class: 'state',
+    what: 'committedLogGap',
+    peer: self.id,
+    zxid,
+    expected,
+  });
   Object.assign(editSyncProcessor(self), { isBroken: true, isErrorForgotten: false });
 }
 

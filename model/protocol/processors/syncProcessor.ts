@@ -172,7 +172,7 @@ function acknowledge(self: Server, { record, connection }: ToLog, out: ZabOutbox
 
 function sendAck({ connection, leader, stage }: LearnerRole, { zxid }: LogRecord, out: ZabOutbox): void {
   if (connection === null || (stage.kind !== 'broadcasting' && stage.kind !== 'synchronizing')) return;
-  out.observe({ kind: 'acked', leader, zxid });
+  out.observe({ kind: 'ackSent', leader, zxid });
   out.send(connection, { type: 'ack', zxid });
 }
 

@@ -26,7 +26,7 @@ export function deliverInSync(self: Server, record: LogRecord, out: ZabOutbox): 
       ? applied(self.database, record, self)
       : appliedToTreeOnly(self.database, record);
   if (isOn(self.config, 'ZOOKEEPER-1367')) missSession(self, record);
-  out.observe({ kind: 'delivered', zxid: record.zxid, record, at });
+  out.observe({ kind: 'applied', zxid: record.zxid, record, at });
   return true;
 }
 

@@ -205,6 +205,6 @@ function acknowledge(self: Server, { epoch }: Synchronizing, out: ZabOutbox): vo
   assert(connection !== null, 'who answers is connected');
   const zxid = makeZxid(epoch, 0);
   self.needsSnapshot = false;
-  out.observe({ kind: 'newLeaderAccepted', leader, epoch, zxid: self.database.lastProcessedZxid });
+  out.observe({ kind: 'newLeaderAckSent', leader, epoch, zxid: self.database.lastProcessedZxid });
   out.send(connection, { type: 'ack', zxid });
 }

@@ -27,7 +27,7 @@ export function onUpToDate(self: Server, stage: Synchronizing, out: ZabOutbox): 
     out.sync();
   }
   out.send(connection, { type: 'ack', zxid: makeZxid(epoch, 0) });
-  out.observe({ kind: 'learnerActive', leader, epoch, historyLength: self.database.tree.history.length });
+  out.observe({ kind: 'learnerReady', leader, epoch, historyLength: self.database.tree.history.length });
   // Until 3.5.9 syncLimit begins here, and the timer that runs is still that of initLimit.
   if (!self.release.syncLimitAtNewLeader)
     out.setTimer(LEADER_READ, self.config.syncLimit * self.config.tickTime * 1_000);
@@ -47,7 +47,7 @@ function activateFollower(self: Server, stage: Synchronizing, out: ZabOutbox): v
   const { connection } = learnerRole(self);
   let { pendingTxns } = stage;
   for (const { zxid } of stage.ackLater.toJSON()) {
-    out.observe({ kind: 'acked', leader: learnerRole(self).leader, zxid });
+    out.observe({ kind: 'ackSent', leader: learnerRole(self).leader, zxid });
     out.send(connection as number, { type: 'ack', zxid });
   }
   const last = self.database.tree.history.last();

@@ -93,5 +93,5 @@ export function observeBad(
   out: ZabOutbox,
 ): void {
   const { leader } = learnerRole(self);
-  out.observe({ kind: 'badState', class: kind, what, peer: leader, zxid, expected });
+  out.observe({ kind: 'protocolViolation', class: kind, what, peer: leader, zxid, expected });
 }

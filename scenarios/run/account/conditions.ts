@@ -63,7 +63,7 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     'exit',
     'diskFault',
     'clockChange',
-    'leaderActive',
+    'leaderEstablished',
     'phaseChanged',
     'logUnreadable',
     'syncDecided',
@@ -108,9 +108,9 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
       const isRight = (data as { readonly ratePpm: number }).ratePpm === TRUE_RATE_PPM;
       known.wrongClocks = (isRight ? without : including)(known.wrongClocks, process);
     } else if (kind === 'phaseChanged') known.hasServed ||= isStandalone(states.stateOf(process));
-    else if (['kill', 'powerOff', 'exit', 'leaderActive'].includes(kind)) {
+    else if (['kill', 'powerOff', 'exit', 'leaderEstablished'].includes(kind)) {
       known.changedUs = atUs;
-      if (kind === 'leaderActive') known.hasServed = true;
+      if (kind === 'leaderEstablished') known.hasServed = true;
       else if (kind !== 'exit' && states.servers.includes(process))
         known.stopped = including(known.stopped, process);
     }

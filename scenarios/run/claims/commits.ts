@@ -17,7 +17,7 @@ export interface Commits {
 /** @param isRare - It may have changed the role of its server. */
 export function withCommitted(before: Commits, seen: SeenObservation, states: ZabStates, isRare: boolean) {
   const { kind, process, data } = seen;
-  if (!isRare && kind !== 'committed' && kind !== 'delivered') return before;
+  if (!isRare && kind !== 'committed' && kind !== 'applied') return before;
   const server = serverAt(states, process);
   const leads = server !== null && !('stage' in server.role) && isServing(server);
   let commits = before;
@@ -33,7 +33,7 @@ export function withCommitted(before: Commits, seen: SeenObservation, states: Za
       : { ...before, leaders: others };
   }
   // A standalone server commits what it applies.
-  const isCommit = kind === (server?.role.kind === 'standalone' ? 'delivered' : 'committed');
+  const isCommit = kind === (server?.role.kind === 'standalone' ? 'applied' : 'committed');
   return isCommit && server !== null
     ? withRecords(commits, [(data as { readonly record: LogRecord }).record], server)
     : commits;

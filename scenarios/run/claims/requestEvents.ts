@@ -5,7 +5,6 @@ import { type ClientRequest, isHousekeeping } from '../../../model/client/outcom
 import type { Pending, RequestEvent, Requests } from '../../../model/client/outcomes/requests.ts';
 import { bytesOf, textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { SeenObservation } from '../../../sim/index.ts';
-import { eventNamed } from '../../story/words/events.ts';
 import type { ZabStates } from '../serverFacts.ts';
 
 export const OF_REQUESTS = ['clientAsks', 'clientAnswered', 'clientFails', 'requestAnswered', 'requestLost'];
@@ -38,9 +37,7 @@ export function eventsNamed(
     if (task && task !== asking.tasks[process]) asking.tasks = { ...asking.tasks, [process]: task };
   }
   if (!isOfServer && OF_PROCESSES.has(kind)) all = all.slice(1);
-  return words.flatMap((word) =>
-    all.flatMap((one) => (one.kind === eventNamed(word) ? { seen: one, word } : [])),
-  );
+  return words.flatMap((word) => all.flatMap((one) => (one.kind === word ? { seen: one, word } : [])));
 }
 
 const numbers = new WeakMap<Pending, number>();

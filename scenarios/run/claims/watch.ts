@@ -29,7 +29,7 @@ export const WATCHING = {
   countsCases: true,
 };
 
-const LOADS = new Set(['start', 'recovered', 'databaseReplaced', 'truncated', 'fastForwarded']);
+const LOADS = new Set(['start', 'diskLoaded', 'databaseReplaced', 'truncated', 'fastForwarded']);
 
 /** Only these can change the faults in force, or whether a write can succeed. */
 export const RARE = new Set([...SERVICE_WATCHES, TICK]);

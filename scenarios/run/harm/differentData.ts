@@ -21,9 +21,9 @@ export const differentData: HarmMonitor = property<HarmGhost, ZabProcess>({
   name: propertyOfHarm('different-data'),
   mood: 'eventually',
   watches: [
-    'leaderActive',
-    'learnerActive',
-    'delivered',
+    'leaderEstablished',
+    'learnerReady',
+    'applied',
     'stateChanged',
     'kill',
     'powerOff',
@@ -61,7 +61,7 @@ function differenceIn({ kind, process, row, atUs }: SeenObservation, states: Zab
     if (other?.database.lastProcessedZxid !== zxid || other.currentEpoch !== one.currentEpoch) continue;
     const [ours, theirs] = [znodesOf(one.database.tree), znodesOf(other.database.tree)];
     // The hash does not cover the lists of children, which a server builds again when it loads a snapshot.
-    if (ours === theirs || (kind === 'delivered' && isSameHash(ours.hash, theirs.hash))) continue;
+    if (ours === theirs || (kind === 'applied' && isSameHash(ours.hash, theirs.hash))) continue;
     // A missing znode says more than the list of its parent, and either says more than a stat.
     const paths = [...new Set([...ours.nodes.keys(), ...theirs.nodes.keys()])]
       .filter(

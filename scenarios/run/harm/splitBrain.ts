@@ -26,7 +26,7 @@ const monitor = (name: string, counts: (record: LogRecord) => boolean): HarmMoni
   property<Ghost, ZabProcess>({
     name,
     mood: 'always',
-    watches: ['leaderActive', 'committed', 'phaseChanged'],
+    watches: ['leaderEstablished', 'committed', 'phaseChanged'],
     init: () => ({ facts: null, last: null, writes: {} }),
     copy: ({ facts, last, writes }) => ({ facts, last, writes }),
     observe(ghost, seen, states) {
@@ -35,7 +35,7 @@ const monitor = (name: string, counts: (record: LogRecord) => boolean): HarmMoni
         if (isWrite(record)) ghost.writes = { ...ghost.writes, [seen.process]: record };
         return counts(record) ? committed(ghost, record, seen, states) : null;
       }
-      const rivals = seen.kind === 'leaderActive' ? established(ghost, seen, states) : null;
+      const rivals = seen.kind === 'leaderEstablished' ? established(ghost, seen, states) : null;
       return rivals ?? withRival(ghost, seen, states);
     },
   });

@@ -22,7 +22,7 @@ export const ofBroadcast: Narrators<BroadcastObservation> = {
   // In a standalone server the answer waits for nothing else.
   logSynced: ({ zxid }, server, narration) =>
     keyIf(isAlone(narration) && isReported(narration, server, zxid)),
-  acked: 'detail',
+  ackSent: 'detail',
   ackCounted({ learner, zxid, voters }, server, narration) {
     const params = { server, learner, zxid, ...countAcks(narration, server, zxid, voters) };
     return ['detail', { id: 'line.ackCounted', params }];
@@ -35,15 +35,15 @@ export const ofBroadcast: Narrators<BroadcastObservation> = {
     const params = { server, zxid, ...countAcks(narration, server, zxid, voters) };
     return [keyIf(isKey), { id: 'line.committed', params }];
   },
-  delivered({ zxid, record: { txn } }, server, narration) {
+  applied({ zxid, record: { txn } }, server, narration) {
     // In a standalone server this is the commit.
     const isKey = isAlone(narration) && isReported(narration, server, zxid);
-    return [keyIf(isKey), { id: 'line.delivered', params: { server, zxid, txn } }];
+    return [keyIf(isKey), { id: 'line.applied', params: { server, zxid, txn } }];
   },
   fastForwarded: 'key',
   logWriterDied: 'key',
   logUnreadable: 'key',
-  badState: 'key',
+  protocolViolation: 'key',
 };
 
 function isPowerOfTen(count: number): boolean {

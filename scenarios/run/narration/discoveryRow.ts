@@ -13,9 +13,9 @@ export const ofDiscovery: Narrators<DiscoveryObservation> = {
     const params = { ...countSupport(narration, server, voters), server, epoch, highest };
     return ['key', { id: 'line.epochProposed', params }];
   },
-  epochAccepted: 'detail',
+  ackEpochSent: 'detail',
   epochRefused: 'key',
-  epochAcked: 'detail',
+  ackEpochReceived: 'detail',
   learnerAhead: 'key',
   epochEstablished({ epoch, voters }, server, narration) {
     const params = { ...countSupport(narration, server, voters), server, epoch };

@@ -10,7 +10,7 @@ import { startingWith } from './starting.ts';
 
 export const ofElections: Narrators<ElectionObservation> = {
   // The start of a server and of its first election share a line, unless the server starts slowly.
-  roundStart(seen, server, narration) {
+  roundStarted(seen, server, narration) {
     const { start, life } = notesOf(narration, server);
     if (start === 'reported') return ['key', { id: 'line.roundStarted', params: { server, ...seen } }];
     const servers = start === 'unreported' ? startingWith(narration, server) : [server];
@@ -31,7 +31,7 @@ export const ofElections: Narrators<ElectionObservation> = {
   },
   leaderUnconfirmed: (seen, server) => ['detail', { id: 'line.unconfirmed', params: { server, ...seen } }],
   // Several servers wait for the same candidate: only the candidate's own wait is a key line.
-  finalizeWaitStart({ ms: waitMs }, server, narration) {
+  finalizeWaitStarted({ ms: waitMs }, server, narration) {
     const { tally } = notesOf(narration, server);
     return (
       tally && [keyIf(tally.leader === server), { id: 'line.waiting', params: { server, tally, waitMs } }]
@@ -50,7 +50,7 @@ export const ofElections: Narrators<ElectionObservation> = {
   finalizeWaitExpired(_seen, server, narration) {
     return ['detail', { id: 'line.waitOver', params: { server, waitMs: notesOf(narration, server).waitMs } }];
   },
-  backOff: (seen, server, narration) =>
+  backedOff: (seen, server, narration) =>
     notesOf(narration, server).isAsking
       ? 'detail'
       : ['key', { id: 'line.asksAgain', params: { server, ...seen } }],

@@ -59,7 +59,7 @@ export class Elections {
     } else if (line.id === 'line.designatedRole') this.won.delete(node);
     else if (line.id === 'line.elected' && line.params.state === 'LEADING')
       this.won.set(node, this.electionOf(node, line.params.tally.voters));
-    return line.id === 'line.leaderActive' ? this.of(node) : null;
+    return line.id === 'line.leaderEstablished' ? this.of(node) : null;
   }
 
   /** @param counted - Its quorum. Others have voted for it, too. */

@@ -14,8 +14,8 @@ const MINOR_DROPS: readonly Observation<'learnerDropped'>['reason'][] = [
 
 export const ofLives: Narrators<LifeObservation | EndObservation> = {
   // The first vote of any other server shows what it has loaded.
-  recovered: (_seen, server, narration) => keyIf(isAlone(narration) && notesOf(narration, server).life > 1),
-  bootRefused: 'key',
+  diskLoaded: (_seen, server, narration) => keyIf(isAlone(narration) && notesOf(narration, server).life > 1),
+  startRefused: 'key',
   // A standalone server has no leader and no quorum.
   phaseChanged: (_seen, _server, narration) => (isAlone(narration) ? null : 'detail'),
   snapshotTaken: ({ reason }) => keyIf(reason === 'snapCount'),

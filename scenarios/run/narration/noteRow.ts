@@ -33,7 +33,7 @@ export function noteOutcomes(narration: Narration, row: TraceRow): void {
 }
 
 export function noteRow(narration: Narration, row: TraceRow): void {
-  if (row.kind === 'roundStart') noteStart(narration, row.node);
+  if (row.kind === 'roundStarted') noteStart(narration, row.node);
   const before = notesOf(narration, row.node);
   const after = isObservation(row)
     ? afterObservation(narration, before, row.data as ZabObservation, row.node)
@@ -79,7 +79,7 @@ function afterObservation(
   server: ProcessId,
 ): ServerNotes {
   switch (observation.kind) {
-    case 'recovered':
+    case 'diskLoaded':
       return { ...notes, quorum: observation.quorum ?? notes.quorum, hasBooted: true };
     case 'configurationLoaded':
     case 'configurationSeen':
@@ -90,9 +90,9 @@ function afterObservation(
         pending: observation.pending?.quorum ?? null,
         previous: 'previous' in observation ? observation.previous.quorum : undefined,
       };
-    case 'leaderActive':
+    case 'leaderEstablished':
       return { ...notes, leads: observation.epoch };
-    case 'roundStart':
+    case 'roundStarted':
       return {
         ...notes,
         start: 'reported',
@@ -104,7 +104,7 @@ function afterObservation(
       return observation.accepted ? { ...notes, beaten: observation.mine } : notes;
     case 'quorumSeen':
       return { ...notes, tally: tallyOf(narration, observation, server) };
-    case 'finalizeWaitStart':
+    case 'finalizeWaitStarted':
       return { ...notes, waitMs: observation.ms, renewals: 0 };
     case 'finalizeWaitRenewed':
       return {
@@ -114,7 +114,7 @@ function afterObservation(
       };
     case 'finalizeWaitBroken':
       return { ...notes, waitMs: 0, renewals: 0 };
-    case 'backOff':
+    case 'backedOff':
       return notes.isAsking ? notes : { ...notes, isAsking: true };
     case 'leaderStarts':
       return {
@@ -215,7 +215,7 @@ function noteForAll(narration: Narration, { kind, node, t, data }: TraceRow): vo
       return noteProposed(narration, epoch);
     }
     case 'committed':
-    case 'leaderActive':
+    case 'leaderEstablished':
       narration.committed = withLast(narration.committed, (data as { zxid: number }).zxid);
       return;
     default:

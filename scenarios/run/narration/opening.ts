@@ -68,7 +68,7 @@ function isSettled(moment: Moment, settledUs: number): boolean {
     case 'every':
       return moment.fromUs >= settledUs;
     case 'when':
-      return moment.observed === 'leaderActive';
+      return moment.observed === 'leaderEstablished';
     case 'then':
       return false;
   }
@@ -78,13 +78,13 @@ function isSettled(moment: Moment, settledUs: number): boolean {
 export function isOpening({ joining }: Opening, { kind, node, data }: TraceRow): boolean {
   switch (kind as ZabObservation['kind']) {
     case 'voteChanged':
-    case 'finalizeWaitStart':
+    case 'finalizeWaitStarted':
     case 'finalizeWaitBroken':
-    case 'backOff':
+    case 'backedOff':
     case 'stateChanged':
     case 'epochProposed':
     case 'epochEstablished':
-    case 'learnerActive':
+    case 'learnerReady':
       return joining.includes(node);
     case 'syncDecided':
       return joining.includes((data as Extract<ZabObservation, { kind: 'syncDecided' }>).learner);
@@ -101,8 +101,8 @@ export function afterOpening(opening: Opening, { kind, node, data }: TraceRow): 
       if (after === null || decidedBy !== 'sid') return opening;
       return { ...opening, ofLargerId: [...opening.ofLargerId, after.leader] };
     }
-    case 'leaderActive':
-    case 'learnerActive':
+    case 'leaderEstablished':
+    case 'learnerReady':
       return { ...opening, joining: opening.joining.filter((server) => server !== node) };
     case 'fault': {
       const { kind: fault } = data as Fault;
@@ -111,8 +111,8 @@ export function afterOpening(opening: Opening, { kind, node, data }: TraceRow): 
     case 'leaderLost':
     case 'steppedDown':
     case 'learnerDropped':
-    case 'bootRefused':
-    case 'badState':
+    case 'startRefused':
+    case 'protocolViolation':
     case 'exit':
       return inFull;
     default:

@@ -35,7 +35,7 @@ function sequelOf(line: Line): readonly ['begins' | 'completes', string] | null 
   if (line.id === 'line.proposed') return ['begins', `zxid ${line.params.zxid}`];
   if (line.id === 'line.committed') return ['completes', `zxid ${line.params.zxid}`];
   if (kindOf(line) === 'line.elected') return ['begins', `leader ${line.node}`];
-  return line.id === 'line.leaderActive' ? ['completes', `leader ${line.node}`] : null;
+  return line.id === 'line.leaderEstablished' ? ['completes', `leader ${line.node}`] : null;
 }
 
 /** Whether the second line has the sentence of the first, but for another server. */

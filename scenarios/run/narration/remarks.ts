@@ -31,10 +31,10 @@ const predicates: {
   >;
 } = {
   roundAdopted: { keepsCandidate: (_seen, { id, proposal }) => proposal?.leader === id },
-  epochAccepted: {
+  ackEpochSent: {
     stored: ({ epoch }, { id }, world) => Number(world.diskOf(id).durable.cells['acceptedEpoch']) >= epoch,
   },
-  epochAcked: {
+  ackEpochReceived: {
     notNewer({ learner }, { role }, world) {
       if (role.kind !== 'leading') return false;
       const [{ current }, { currentEpoch, zxid }] = [epochsOf(world, learner), role.stateSummary];
@@ -51,19 +51,19 @@ const predicates: {
       return history !== undefined && !removed.some((zxid) => includes(history, zxid));
     },
   },
-  leaderActive: {
+  leaderEstablished: {
     haveHistory: ({ voters, zxid }, { database, config }, world) =>
       containsQuorum(config.quorum, voters) &&
       voters.every((id) => hasHistory(world, id, database.tree.history, zxid)),
   },
-  learnerActive: {
+  learnerReady: {
     upToDate({ leader }, { database }, world) {
       const [own, its] = [database.tree.history, historyOf(world, leader)];
       return own.length === its?.length && agreeUpTo(own, its, own.length);
     },
   },
   logSynced: { onDisk: isOnOwnDisk },
-  acked: {
+  ackSent: {
     onDisk: isOnOwnDisk,
     notSynced: ({ zxid }, { config, log }) => !config.forceSync && includes(log, zxid),
   },

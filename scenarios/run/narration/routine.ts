@@ -23,8 +23,8 @@ const ROUTINE: readonly (readonly Kind[])[] = [
   ['line.fastForwarded', 'line.roundAdopted', 'line.waitBroken'],
   ['told.sessionConnected', 'line.configurationSeen', 'line.configurationLoaded'],
   ['line.roundStarted'],
-  ['line.appended', 'line.logSynced', 'line.delivered'],
-  ['line.learnerDropped', 'line.learnerActive', 'line.configurationActivated'],
+  ['line.appended', 'line.logSynced', 'line.applied'],
+  ['line.learnerDropped', 'line.learnerReady', 'line.configurationActivated'],
   // These are shown only if all others are.
   ['line.clientAsks', 'follows', 'emptySync', 'line.asksAgain'],
   ['line.epochProposed', 'line.epochEstablished'],

@@ -12,7 +12,7 @@ const OF_OTHERS: readonly string[] = ['clientAsks', 'clientAnswered', 'clientFai
 /** @returns The line for what a client learns in a row, or for the commit that ends a session. */
 export function narrateOutcome(narration: Narration, { kind, node, data }: TraceRow): Narrated {
   const expiry = narration.expiries.ended[0];
-  if (expiry !== undefined && expiry.zxid !== null && (kind === 'committed' || kind === 'delivered')) {
+  if (expiry !== undefined && expiry.zxid !== null && (kind === 'committed' || kind === 'applied')) {
     const { session, zxid } = expiry;
     const params = { server: node, client: holderOf(narration, session), session, zxid };
     return ['key', { id: 'told.expiryCommitted', params }];

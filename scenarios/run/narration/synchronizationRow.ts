@@ -32,16 +32,16 @@ export const ofSynchronization: Narrators<SynchronizationObservation> = {
     const { leader } = notesOf(narration, server);
     return [keyIf(isLoss), { id: 'line.databaseReplaced', params: { server, leader, ...seen } }];
   },
-  newLeaderAccepted: 'detail',
-  newLeaderAcked: 'detail',
-  leaderActive({ epoch, voters, zxid, historyLength, tookMs }, server, narration) {
+  newLeaderAckSent: 'detail',
+  newLeaderAckReceived: 'detail',
+  leaderEstablished({ epoch, voters, zxid, historyLength, tookMs }, server, narration) {
     const { joining, ofLargerId } = narration.opening;
     const isForItsId = joining.includes(server) && ofLargerId.includes(server);
     const counted = countEstablishing(narration, server, voters);
     const params = { ...counted, server, epoch, zxid, historyLength, tookMs, isForItsId };
-    return ['key', { id: 'line.leaderActive', params }];
+    return ['key', { id: 'line.leaderEstablished', params }];
   },
   // A learner that lacked nothing was counted in the line about its leader.
-  learnerActive: ({ leader }, server, narration) =>
+  learnerReady: ({ leader }, server, narration) =>
     keyIf(!notesOf(narration, leader).emptyDiffs.includes(server)),
 };

@@ -69,7 +69,7 @@ export const lateServersProperty: Property<ZabProcess> = property<Watch, ZabProc
 
 function noteLife(watch: Watch, { kind, process }: SeenObservation): void {
   const others = (ids: readonly ProcessId[]): readonly ProcessId[] => ids.filter((id) => id !== process);
-  if (kind === 'bootRefused' || kind === 'roundStart') watch.due = [...others(watch.due), process];
+  if (kind === 'startRefused' || kind === 'roundStarted') watch.due = [...others(watch.due), process];
   if (kind === 'kill' || kind === 'powerOff') watch.due = others(watch.due);
 }
 
@@ -83,7 +83,7 @@ function noteLeader(
     watch.late = [...watch.late, ...cutAt(watch.leader, atUs)];
     watch.leader = null;
   }
-  const own = kind === 'leaderActive' ? asServer(states.stateOf(server)) : null;
+  const own = kind === 'leaderEstablished' ? asServer(states.stateOf(server)) : null;
   const waitUs = own?.role.kind === 'leading' ? own.role.servesFromUs - own.elapsedUs : 0;
   if (waitUs <= 0) return;
   watch.leader = { server, fromUs: atUs, sinceUs: atUs, untilUs: atUs + waitUs, isForTick: true };

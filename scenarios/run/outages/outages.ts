@@ -143,11 +143,11 @@ const begin = (): Watch => ({
 export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
   name: NAME,
   mood: 'sometimes',
-  watches: [...SERVICE_WATCHES, 'proposed', 'committed', 'delivered'],
+  watches: [...SERVICE_WATCHES, 'proposed', 'committed', 'applied'],
   init: begin,
   copy: (watch) => ({ ...watch }),
   observe(watch, seen, states) {
-    if (seen.kind === 'proposed' || seen.kind === 'committed' || seen.kind === 'delivered') {
+    if (seen.kind === 'proposed' || seen.kind === 'committed' || seen.kind === 'applied') {
       noteWrite(watch, seen, states);
       return null;
     }
@@ -191,7 +191,7 @@ export const isWritable = (record: unknown, nowUs: number): boolean =>
 function noteWrite(watch: Watch, seen: SeenObservation, states: ZabStates): void {
   const { kind, process, atUs, row, data } = seen;
   const { open, proposed } = watch;
-  if (kind === 'delivered' && asServer(states.stateOf(process))?.role.kind !== 'standalone') return;
+  if (kind === 'applied' && asServer(states.stateOf(process))?.role.kind !== 'standalone') return;
   const { zxid } = (data as { readonly record: { readonly zxid: number } }).record;
   if (kind === 'proposed') {
     if (process === watch.leader) watch.waiting ??= { sinceUs: atUs, row };

@@ -3,7 +3,7 @@ import { eventKinds, isSeenByClients } from '../../story/words/events.ts';
 
 /** These come with each vote or write, and change no role, member, link or disk. */
 const ROUTINE =
-  /^(?:vote|finalizeWait|notificationIgnored|proposed|appended|logSynced|ack|committed|delivered|treeChanged|relayed)/;
+  /^(?:vote|finalizeWait|notificationIgnored|proposed|appended|logSynced|ack(?!Epoch)|committed|applied|treeChanged|relayed)/;
 
 /** The events after which the answer can differ: all others, so that a new kind of event or fault needs no entry. */
 export const SERVICE_WATCHES: readonly string[] = [

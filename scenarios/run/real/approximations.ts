@@ -42,7 +42,9 @@ function happensDuring(
 
 const never: Test = () => false;
 const isRelease = (rows: readonly TraceRow[], line: string): boolean =>
-  rows.some((row) => row.kind === 'recovered' && isSameLine((row.data as { release: string }).release, line));
+  rows.some(
+    (row) => row.kind === 'diskLoaded' && isSameLine((row.data as { release: string }).release, line),
+  );
 
 const passedThrough = {
   // Unless it answers a vote or a leader is elected, more rounds only prolong an outage that does not end anyway.
@@ -78,8 +80,8 @@ const passedThrough = {
     story.ensemble.snapshotTrustEmpty === true &&
     happensDuring(
       rows,
-      [is('recovered', { release: '3.5.6', snapshot: null }), never],
-      is('recovered'),
+      [is('diskLoaded', { release: '3.5.6', snapshot: null }), never],
+      is('diskLoaded'),
       'it',
     ),
   newAddress: ({ story, rows }) => changesAddress(story.ensemble, rows),

@@ -15,7 +15,7 @@ const ROWS_KEPT = 4_000;
 
 /** Rows with which a server ends an attempt to start, lead or follow. The first of an attempt has its reason. */
 const ENDS =
-  /^(?:bootRefused|exit|steppedDown|leaderLost|epochRefused|learnerAhead|learnerDropped|logUnreadable)$/;
+  /^(?:startRefused|exit|steppedDown|leaderLost|epochRefused|learnerAhead|learnerDropped|logUnreadable)$/;
 /** These only report what the other side has done. */
 const ECHOES = ['closed', 'reset', 'leaderEnds', 'rendezvousTimeout'];
 /** With these a role that has served comes to its end: that begins a wait, and is no attempt to end one. */
@@ -103,7 +103,7 @@ export class Attempts {
     }
     const isTooLarge = kind === 'limitExceeded' && (what === 'proposal' || what === 'log');
     if (!(ENDS.test(kind) || isTooLarge) || ECHOES.includes(reason)) return;
-    const hasExited = kind === 'exit' || kind === 'bootRefused';
+    const hasExited = kind === 'exit' || kind === 'startRefused';
     if (hasExited && !own.has('exit'))
       own.set('exit', [...(reason === 'portNotBound' ? this.last(node, 'bind election') : []), decided]);
     // A leader may drop a learner long after that has left.

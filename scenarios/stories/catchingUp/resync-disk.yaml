@@ -15,7 +15,7 @@ source: LearnerHandler.syncFollower, ZKDatabase.getProposalsFromTxnLog; ZOOKEEPE
 ensemble: { servers: [{ id: 1, log: 1.1-1.3 }, { id: 2, log: 1.1-1.700 }, { id: 3, log: 1.1-1.700 }], tickTime: 500 }
 steps:
   - { at: 0s, start: [2, 3] }
-  - { after: leaderActive by 3, wait: 500ms, start: 1 }
+  - { after: leaderEstablished by 3, wait: 500ms, start: 1 }
 expect:
   - { established: 3 }
   - { sync: { learner: 1, mode: DIFF, rule: onDisk } }

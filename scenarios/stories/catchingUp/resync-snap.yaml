@@ -20,7 +20,7 @@ ensemble:
   snapshotSizeFactor: -1
 steps:
   - { at: 0s, start: [2, 3] }
-  - { after: leaderActive by 3, wait: 500ms, start: 1 }
+  - { after: leaderEstablished by 3, wait: 500ms, start: 1 }
 expect:
   - { established: 3 }
   - { sync: { learner: 1, mode: SNAP, rule: tooOld } }

@@ -32,7 +32,7 @@ steps:
         en: '5 has the ACK of 1: with its own that is two of five, one too few to commit 1.3'
         zh-CN: 5 收到了 1 的 ACK：连同自己共五台中的两台，还差一台才能提交 1.3
   - { then: 0s, powerOff: [1, 5], unsynced: lost }
-  - after: leaderActive by 4
+  - after: leaderEstablished by 4
     wait: 1s
     expect:
       log: { 1: '1.3', 2: '1.2', 3: '1.2', 4: '1.2', 5: '1.3' }

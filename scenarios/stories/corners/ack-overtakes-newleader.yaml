@@ -25,16 +25,16 @@ ensemble:
 disk: { append: 1us, sync: 1us }
 steps:
   - { at: 0s, start: [1, 2] }
-  - { after: badState by 2, wait: 2s, expect: { mode: { 1: looking, 2: looking } } }
-  - { after: 2nd badState by 2, wait: 1s, expect: { epoch: { 2: 3 } } }
+  - { after: protocolViolation by 2, wait: 2s, expect: { mode: { 1: looking, 2: looking } } }
+  - { after: 2nd protocolViolation by 2, wait: 1s, expect: { epoch: { 2: 3 } } }
   # The same nine transactions, to a follower of 3.9.5: it logs what is committed before it acknowledges anything.
   - { at: 20s, kill: 1 }
   - { at: 20s, start: 3, release: 3.9.5 }
-  - { after: leaderActive by 2, expect: { log: { 3: '1.16' } } }
+  - { after: leaderEstablished by 2, expect: { log: { 3: '1.16' } } }
 expect:
   - { established: 2 }
   - { sync: { learner: 3, mode: DIFF, rule: inCommittedLog } }
-  - { reached: [ACK of NEWLEADER mistaken, elected in vain] }
-  - { breaks: [no bad state] }
-breaks: [no bad state, timeouts are kept]
+  - { reached: [late NEWLEADER ACK not counted, elected but not established] }
+  - { breaks: [no protocol violation] }
+breaks: [no protocol violation, timeouts are kept]
 until: 40s

@@ -17,7 +17,7 @@ ensemble: { servers: 3, initLimit: 5 }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
-  - { after: epochAcked by 3, partition: [[3], [1, 2]] }
+  - { after: ackEpochReceived by 3, partition: [[3], [1, 2]] }
   - then: 5s
     expect:
       leader: 3
@@ -34,14 +34,14 @@ steps:
     expect:
       epoch: { 1: { current: 0 }, 2: { current: 0 }, 3: { current: 1, accepted: 1 } }
       text: { en: epoch 1 is the currentEpoch of 3 alone, zh-CN: 只有 3 的 currentEpoch 是 1 }
-  - { after: leaderActive by 2, wait: 5s, heal: all }
+  - { after: leaderEstablished by 2, wait: 5s, heal: all }
   - { then: 1s, write: { path: /x, value: '1', through: 3 } }
 expect:
   - { established: 2 }
   - { followers: [1, 3] }
   # Epoch 1 has been promised, so 2 takes the next. There is no transaction of epoch 1, and never will be.
   - { epoch: { running: 2 } }
-  - { reached: [elected in vain] }
+  - { reached: [elected but not established] }
   - { answered: [/x] }
   - { zxid: { running: '2.3' } }
 until: 25s

@@ -26,5 +26,5 @@ steps:
   - { at: 5s, partition: [[2, 3], [1]] }
   - { at: 7s, write: { through: 3, path: /x, value: '1' } }
   - { at: 7s, partition: [[1, 3], [2]] }
-breaks: [history consistency, total order, prefix consistency, contiguity, restart equals memory]
+breaks: [history consistency, total order, prefix consistency, contiguity, restart preserves acknowledged state]
 until: 8.5s

@@ -17,5 +17,5 @@ steps:
   - { at: 0s, start: all }
 expect:
   - { established: none }
-breaks: [no bad state]
+breaks: [no protocol violation]
 until: 300ms

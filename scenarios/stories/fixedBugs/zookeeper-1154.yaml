@@ -18,5 +18,5 @@ steps:
   - { at: 2s, partition: [[1, 2], [3]], for: 10s }
   - { at: 2s, write: { through: 3, path: /x, value: '1' } }
   - { at: 2s, write: { through: 1, path: /x, value: '1' } }
-breaks: [history consistency, agreement, total order, prefix consistency, primary integrity, restart equals memory]
+breaks: [history consistency, agreement, total order, prefix consistency, primary integrity, restart preserves acknowledged state]
 until: 13s

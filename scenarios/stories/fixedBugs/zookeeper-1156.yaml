@@ -17,5 +17,5 @@ steps:
   - { at: 1s, write: { through: 2, path: /x, value: '1' } }
   - { at: 2s, partition: [[1, 2], [3]], for: 10s }
   - { at: 2s, write: { through: 3, path: /x, value: '1' } }
-breaks: [truncation durability, contiguity, history before NEWLEADER]
+breaks: [truncation durability, contiguity, history is synced before the ACK of NEWLEADER]
 until: 13s

@@ -14,5 +14,5 @@ network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }
-breaks: [history before NEWLEADER]
+breaks: [history is synced before the ACK of NEWLEADER]
 until: 300ms

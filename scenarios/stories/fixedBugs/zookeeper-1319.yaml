@@ -17,5 +17,5 @@ steps:
   - { at: 0s, start: all }
   - { at: 1s, restart: 1 }
   - { at: 1s, write: { through: 2, path: /x, value: '1' } }
-breaks: [history before NEWLEADER]
+breaks: [history is synced before the ACK of NEWLEADER]
 until: 3s

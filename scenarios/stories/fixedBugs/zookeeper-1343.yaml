@@ -17,5 +17,5 @@ steps:
   - { at: 0s, start: all }
   - { at: 600ms, partition: [[3], [1, 2]] }
   - { at: 1.4s, partition: [[2], [1, 3]] }
-breaks: [new epoch is later]
+breaks: [a new epoch is higher]
 until: 4s

@@ -19,5 +19,5 @@ steps:
   - { at: 2s, partition: [[3], [1, 2, 4]] }
   - { at: 12s, partition: [[1, 2, 3], [4]] }
   - { at: 12s, restart: [2, 3] }
-breaks: [order of votes]
+breaks: [vote order is consistent]
 until: 13s

@@ -17,5 +17,5 @@ steps:
   - { at: 0s, start: 1 }
   - { at: 1s, write: { path: /a, value: '1', through: 1, count: 2 } }
   - { at: 1s, restart: 2 }
-breaks: [history consistency, total order, prefix consistency, local primary order, contiguity, restart equals memory]
+breaks: [history consistency, total order, prefix consistency, local primary order, contiguity, restart preserves acknowledged state]
 until: 1.5s

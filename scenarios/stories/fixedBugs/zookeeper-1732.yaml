@@ -18,8 +18,8 @@ steps:
   - { after: stateChanged by 3 with to LEADING, cut: [1, 3] }
   - { after: stateChanged by 3 with to LEADING, kill: 2 }
   - { after: steppedDown by 3, start: 2 }
-  - { after: leaderActive by 3, heal: all }
+  - { after: leaderEstablished by 3, heal: all }
   - { at: 6s, restart: 2 }
   - { at: 7s, write: { through: 3, path: /x, value: '1' } }
-breaks: [a write reaches everybody]
+breaks: [a write reaches every server]
 until: 60s

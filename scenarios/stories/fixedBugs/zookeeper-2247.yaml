@@ -18,5 +18,5 @@ steps:
   - { at: 1s, write: { path: /x, value: 1, through: 1, session: kept } }
   - { at: 2s, write: { path: /x, value: 1, through: 1, session: kept } }
   - { at: 2s, failDisk: 1, operations: [append], failures: 1 }
-breaks: [a write is answered]
+breaks: [a request is answered]
 until: 743s

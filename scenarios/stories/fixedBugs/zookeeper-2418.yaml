@@ -21,7 +21,7 @@ steps:
   - { at: 2s, write: { through: 3, path: /x, value: '1' } }
   - { at: 14s, partition: [[1], [2, 3]] }
   - { after: connectFailed by 3, restart: 2 }
-  - { after: learnerActive by 3, kill: 2 }
+  - { after: learnerReady by 3, kill: 2 }
   - { at: 34s, write: { through: 3, path: /x, value: '1' } }
   - { at: 32s, heal: all }
 breaks:
@@ -29,5 +29,5 @@ breaks:
   - agreement
   - prefix consistency
   - primary integrity
-  - restart equals memory
+  - restart preserves acknowledged state
 until: 35s

@@ -15,5 +15,5 @@ disk: { sync: 1ms }
 steps:
   - { at: 0s, start: 1 }
   - { at: 1s, restart: 1 }
-breaks: [new epoch is later]
+breaks: [a new epoch is higher]
 until: 1.5s

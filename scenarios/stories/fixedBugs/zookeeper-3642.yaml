@@ -24,5 +24,5 @@ steps:
   - { after: 6th syncReceived, cut: [2, 3] }
   - { at: 9s, write: { through: 2, path: /x, value: '1' } }
   - { at: 8s, heal: all }
-breaks: [restart equals memory, history before NEWLEADER]
+breaks: [restart preserves acknowledged state, history is synced before the ACK of NEWLEADER]
 until: 9.5s

@@ -23,5 +23,5 @@ steps:
   - { at: 0s, start: [1, 2, 3, 4] }
   - { at: 2s, restart: [2, 3], members: [1, 2, 3, 4] }
   - { every: 2.4s, from: 28.056s, times: 14, write: { through: 4, path: /x, value: '1' } }
-breaks: [a write is answered]
+breaks: [a request is answered]
 until: 60s

@@ -16,5 +16,5 @@ steps:
   - { at: 0s, start: all }
   - { at: 300ms, write: { through: 1, path: /x, value: '1' } }
   - { at: 310ms, fillDisk: 1, for: 1s }
-breaks: [history before NEWLEADER]
+breaks: [history is synced before the ACK of NEWLEADER]
 until: 3s

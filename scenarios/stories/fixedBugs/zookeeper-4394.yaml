@@ -17,5 +17,5 @@ steps:
   - { at: 0s, start: all }
   - { at: 0s, cut: [1, 3], for: 2s }
   - { at: 2s, write: { through: 3, path: /x, value: '1' } }
-breaks: [no bad state]
+breaks: [no protocol violation]
 until: 2.5s

@@ -31,5 +31,5 @@ expect:
   - { value: { at: 1, path: /c, is: null } }
   - { value: { at: 1, path: /d, is: null } }
   - { value: { at: 1, path: /e, is: '1' } }
-breaks: [restart equals memory, total order, prefix consistency, local primary order, history consistency, contiguity]
+breaks: [restart preserves acknowledged state, total order, prefix consistency, local primary order, history consistency, contiguity]
 until: 6s

@@ -17,5 +17,5 @@ steps:
   - { at: 1s, write: { through: 1, path: /x, value: '1' } }
   - { at: 2s, write: { through: 1, path: /x, value: '1' } }
   - { after: stateChanged, failDisk: 2, operations: [append] }
-breaks: [history before NEWLEADER]
+breaks: [history is synced before the ACK of NEWLEADER]
 until: 4s

@@ -20,5 +20,5 @@ steps:
   - { at: 1s, write: { through: 2, path: /x, value: '1' } }
   - { at: 1.05s, reset: [2, 1] }
 decisions: ['queue 1 learner #2: 20ms']
-breaks: [no bad state]
+breaks: [no protocol violation]
 until: 3s

@@ -20,5 +20,5 @@ steps:
   - { at: 2.5s, kill: 3, for: 1s }
   - { at: 3s, write: { through: 1, path: /x, value: '1' } }
   - { at: 4s, kill: 1, for: 1s }
-breaks: [truncation durability, history before NEWLEADER]
+breaks: [truncation durability, history is synced before the ACK of NEWLEADER]
 until: 5.5s

@@ -17,5 +17,5 @@ steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { path: /a, value: '1', through: 2, count: 2 } }
   - { at: 1.5s, powerOff: 2, unsynced: torn, for: 1ms }
-breaks: [history before NEWLEADER, contiguity]
+breaks: [history is synced before the ACK of NEWLEADER, contiguity]
 until: 3.5s

@@ -16,5 +16,5 @@ steps:
   - { at: 0s, start: all }
   - { at: 500ms, kill: 3, for: 1.5s }
   - { at: 2s, write: { through: 1, path: /x, value: '1' } }
-breaks: [no bad state]
+breaks: [no protocol violation]
 until: 2.5s

@@ -15,5 +15,5 @@ disk: { sync: 1ms }
 steps:
   - { at: 0s, start: 1 }
   - { at: 1s, write: { through: 1, path: /x, value: '1' } }
-breaks: [acknowledged is synced, committed is on a quorum of disks]
+breaks: [proposals are synced before their ACK, committed is on a quorum of disks]
 until: 1.5s

@@ -13,6 +13,6 @@ ensemble: { servers: 3, variants: [forget-accepted-epoch] }
 bugs: fixed
 steps:
   - { at: 0s, start: all }
-  - { after: epochAccepted by 1, wait: 1ms, restart: 1 }
+  - { after: ackEpochSent by 1, wait: 1ms, restart: 1 }
 breaks: [epochs never decrease]
 until: 5s

@@ -18,5 +18,5 @@ steps:
   - { at: 3s, cut: [1, 2] }
   - { at: 6s, write: { through: 1, path: /x, value: '1' } }
   - { at: 5.1s, heal: all }
-breaks: [a write reaches everybody]
+breaks: [a write reaches every server]
 until: 69s

@@ -21,9 +21,9 @@ steps:
   - { at: 8s, kill: [2, 3] }
   - { at: 9s, start: [1, 3] }
 breaks:
-  - acknowledged is synced
+  - proposals are synced before their ACK
   - committed is on a quorum of disks
-  - restart equals memory
+  - restart preserves acknowledged state
   - nothing answered is lost
   - leader completeness
   - contiguity

@@ -24,5 +24,5 @@ steps:
   - { at: 4s, restart: 1 }
 expect:
   - { state: { 1: down } }
-breaks: [restart equals memory, history before NEWLEADER]
+breaks: [restart preserves acknowledged state, history is synced before the ACK of NEWLEADER]
 until: 5s

@@ -22,5 +22,5 @@ steps:
   - { at: 80s, kill: [1, 2, 3] }
 breaks:
   [configurations form a chain, leadership uniqueness, agreement, prefix consistency, primary integrity, nothing answered is lost,
-   leader completeness, one payload a zxid, log matching, restart equals memory, equal trees, no leader under an older configuration]
+   leader completeness, one transaction per zxid, log matching, restart preserves acknowledged state, equal trees, no leader under an older configuration]
 until: 80.001s

@@ -20,6 +20,6 @@ steps:
   - { at: 1s, write: { path: /a, value: 1, through: 3, client: 2, session: kept } }
   - { at: 2s, reconfig: { members: [3, 4], through: 3 } }
   - { after: appended by 2 with zxid 1.4, write: { path: /a, value: 2, through: 3, client: 2, session: kept } }
-  - { after: acked by 2 with zxid 1.4, kill: 2 }
-breaks: [a write is answered]
+  - { after: ackSent by 2 with zxid 1.4, kill: 2 }
+breaks: [a request is answered]
 until: 800s

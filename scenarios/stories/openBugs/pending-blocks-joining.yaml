@@ -22,5 +22,5 @@ steps:
   - { at: 0s, create: { path: /a, by: 1, data: '0' } }
   - { at: 1s, partition: [[2, 3], [4, 5, 6]], for: 10s }
   - { at: 1s, reconfig: { add: [5, 6], through: 4, by: 1 } }
-breaks: [a write reaches everybody]
+breaks: [a write reaches every server]
 until: 757s

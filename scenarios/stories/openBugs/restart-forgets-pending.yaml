@@ -20,14 +20,14 @@ bugs: fixed
 steps:
   - { at: 0s, start: [2, 3, 4] }
   - { at: 1s, reconfig: { members: [3, 4], through: 3 } }
-  - { after: acked by 2 with zxid 1.2, kill: 2 }
+  - { after: ackSent by 2 with zxid 1.2, kill: 2 }
   - { at: 2s, write: { path: /x, value: '1', through: 3 } }
   - { at: 3s, partition: [[1, 2], [3, 4]] }
   - { at: 4s, start: 2 }
   - { at: 5s, restart: 2 }
   - { at: 5s, start: 1 }
 breaks:
-  - one backed leader
+  - one elected leader per round
   - nothing answered is lost
   - leader completeness
   - contiguity

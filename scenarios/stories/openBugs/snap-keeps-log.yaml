@@ -29,5 +29,5 @@ steps:
 expect:
   - { value: { at: 4, path: /ghost, is: '1' } }
   - { value: { at: 3, path: /ghost, is: null } }
-breaks: [agreement, total order, prefix consistency, primary integrity, history consistency, restart equals memory]
+breaks: [agreement, total order, prefix consistency, primary integrity, history consistency, restart preserves acknowledged state]
 until: 14s

@@ -20,9 +20,9 @@ network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [1, 4, 5] }
-  - { after: epochAccepted by 4, slowDisk: 4, latency: 1s, optional: true }
+  - { after: ackEpochSent by 4, slowDisk: 4, latency: 1s, optional: true }
   - { after: syncReceived by 4, powerOff: 4 }
-  - { after: newLeaderAccepted by 1, kill: [1, 5] }
+  - { after: newLeaderAckSent by 1, kill: [1, 5] }
   - { at: 1s, slowDisk: 4, latency: 1ms }
   - { at: 1s, start: [2, 3, 4] }
   - { at: 2s, start: 1 }

@@ -20,7 +20,7 @@ steps:
   - { at: 0s, start: all }
   - { at: 1s, partition: [[3], [1, 2]] }
   - { at: 1.01s, write: { through: 3, path: /x, value: '1' } }
-  - { after: epochAccepted by 2 with leader 1, slowDisk: 2, latency: 1.5s }
-  - { after: epochAccepted by 2 with leader 1, heal: all }
+  - { after: ackEpochSent by 2 with leader 1, slowDisk: 2, latency: 1.5s }
+  - { after: ackEpochSent by 2 with leader 1, heal: all }
 breaks: [history consistency]
 until: 8s

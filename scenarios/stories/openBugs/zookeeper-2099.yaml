@@ -30,5 +30,5 @@ expect:
   - { answered: all }
   - { value: { at: 4, path: /b, is: null } }
   - { value: { at: 4, path: /c, is: '1' } }
-breaks: [total order, prefix consistency, history consistency, restart equals memory]
+breaks: [total order, prefix consistency, history consistency, restart preserves acknowledged state]
 until: 18s

@@ -21,5 +21,5 @@ steps:
   - { at: 1s, fillDisk: 1, for: 100ms }
 decisions:
   - 'disk 1 sync #4: 5ms'
-breaks: [history before NEWLEADER]
+breaks: [history is synced before the ACK of NEWLEADER]
 until: 1.5s

@@ -19,5 +19,5 @@ steps:
   - { at: 1s, start: [3, 4, 5] }
 expect:
   - { mode: { 2: leader, 5: leader } }
-breaks: [leadership uniqueness, one backed leader]
+breaks: [leadership uniqueness, one elected leader per round]
 until: 3s

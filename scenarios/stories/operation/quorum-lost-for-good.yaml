@@ -31,7 +31,7 @@ breaks:
   - leader completeness
   - contiguity
   - primary integrity
-  - restart equals memory
+  - restart preserves acknowledged state
   - agreement
   - prefix consistency
 until: 19s

@@ -18,5 +18,5 @@ network: { partitions: stall }
 steps:
   - { at: 0s, partition: [[1, 2], [3, 4]] }
   - { at: 0s, start: all }
-breaks: [leadership uniqueness, quorum behind a decision, one backed leader]
+breaks: [leadership uniqueness, quorum behind a decision, one elected leader per round]
 until: 3s

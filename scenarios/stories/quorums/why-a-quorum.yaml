@@ -19,12 +19,12 @@ ensemble: { servers: 5, tickTime: 500 }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all, apart: 1s }
-  - { after: learnerActive by 5, wait: 1s, kill: 3 }
-  - { after: leaderActive by 5, wait: 500ms, start: 3 }
-  - { after: learnerActive by 3, wait: 500ms, open: { through: 5 } }
+  - { after: learnerReady by 5, wait: 1s, kill: 3 }
+  - { after: leaderEstablished by 5, wait: 500ms, start: 3 }
+  - { after: learnerReady by 3, wait: 500ms, open: { through: 5 } }
   - { then: 500ms, partition: [[1, 5], [2, 3, 4]] }
   - { then: 500ms, write: { path: /colour, value: red, through: 5, session: kept } }
-  - { after: leaderActive by 4, wait: 500ms, expect: { unanswered: [/colour] } }
+  - { after: leaderEstablished by 4, wait: 500ms, expect: { unanswered: [/colour] } }
   - { then: 0s, write: { path: /colour, value: blue, through: 4, client: 2 } }
   - { after: clientAnswered by 2, wait: 1s, heal: all }
 expect:

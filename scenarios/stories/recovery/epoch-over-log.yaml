@@ -26,7 +26,7 @@ steps:
   - { after: clientAnswered by 1, wait: 100ms, partition: [[1, 2, 3, 4], [5]] }
   - { then: 100ms, write: { path: /private, value: '2', through: 5, session: kept } }
   - { after: logSynced by 5 with zxid 1.3, powerOff: 5, unsynced: lost }
-  - after: leaderActive with epoch 2
+  - after: leaderEstablished with epoch 2
     wait: 1s
     expect:
       epoch: { 1: 2, 2: 2, 5: 1 }

@@ -16,19 +16,19 @@ answer:
 source: Leader.getEpochToPropose; DSN 2011, Phases 1 to 3
 ensemble: { servers: 5, tickTime: 500 }
 steps:
-  - { after: 1st leaderActive, wait: 300ms, write: { path: /1, value: '1', through: 1 } }
-  - { after: 1st leaderActive, wait: 1s, kill: leader }
-  - { after: 2nd leaderActive, wait: 300ms, write: { path: /2, value: '2', through: 1 } }
-  - { after: 2nd leaderActive, wait: 500ms, start: 5 }
-  - { after: 2nd leaderActive, wait: 2s, kill: leader }
-  - { after: 3rd leaderActive, wait: 300ms, write: { path: /3, value: '3', through: 1 } }
-  - { after: 3rd leaderActive, wait: 500ms, start: 4 }
-  - { after: 3rd leaderActive, wait: 2s, kill: leader }
-  - { after: 4th leaderActive, wait: 300ms, write: { path: /4, value: '4', through: 1 } }
-  - { after: 4th leaderActive, wait: 500ms, start: 5 }
-  - { after: 4th leaderActive, wait: 2s, kill: leader }
-  - { after: 5th leaderActive, wait: 300ms, write: { path: /5, value: '5', through: 1 } }
-  - { after: 5th leaderActive, wait: 500ms, start: 4 }
+  - { after: 1st leaderEstablished, wait: 300ms, write: { path: /1, value: '1', through: 1 } }
+  - { after: 1st leaderEstablished, wait: 1s, kill: leader }
+  - { after: 2nd leaderEstablished, wait: 300ms, write: { path: /2, value: '2', through: 1 } }
+  - { after: 2nd leaderEstablished, wait: 500ms, start: 5 }
+  - { after: 2nd leaderEstablished, wait: 2s, kill: leader }
+  - { after: 3rd leaderEstablished, wait: 300ms, write: { path: /3, value: '3', through: 1 } }
+  - { after: 3rd leaderEstablished, wait: 500ms, start: 4 }
+  - { after: 3rd leaderEstablished, wait: 2s, kill: leader }
+  - { after: 4th leaderEstablished, wait: 300ms, write: { path: /4, value: '4', through: 1 } }
+  - { after: 4th leaderEstablished, wait: 500ms, start: 5 }
+  - { after: 4th leaderEstablished, wait: 2s, kill: leader }
+  - { after: 5th leaderEstablished, wait: 300ms, write: { path: /5, value: '5', through: 1 } }
+  - { after: 5th leaderEstablished, wait: 500ms, start: 4 }
   - { at: 0s, start: all }
 expect:
   - { established: 5 }

@@ -21,5 +21,5 @@ steps:
   - { at: 4s, powerOff: all, unsynced: lost, for: 1s }
 expect:
   - { value: { at: 3, path: /b, is: null } }
-breaks: [nothing answered is lost, leader completeness, contiguity, restart equals memory]
+breaks: [nothing answered is lost, leader completeness, contiguity, restart preserves acknowledged state]
 until: 7s

@@ -31,7 +31,7 @@ breaks:
   - equal trees
   - nothing answered is lost
   - contiguity
-  - restart equals memory
+  - restart preserves acknowledged state
   - total order
   - prefix consistency
   - local primary order

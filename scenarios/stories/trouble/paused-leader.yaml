@@ -27,5 +27,5 @@ expect:
   - { followers: [1, 3] }
   - { epoch: { running: 2 } }
   - { value: { at: running, path: /b, is: '2' } }
-  - { reached: [two are LEADING, two are established, stepped down] }
+  - { reached: [two servers are LEADING, two leaders are established, stepped down] }
 until: 16s

@@ -27,7 +27,7 @@ breaks:
   - leader completeness
   - contiguity
   - primary integrity
-  - restart equals memory
+  - restart preserves acknowledged state
   - agreement
   - prefix consistency
 until: 12s

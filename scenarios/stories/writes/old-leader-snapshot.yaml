@@ -22,7 +22,7 @@ steps:
   - { at: 2s, write: { path: /first, value: '1', through: 3, session: kept } }
   - { after: clientAnswered by 1, wait: 100ms, partition: [[3], [1, 2]] }
   - { then: 100ms, write: { path: /second, value: '2', through: 3, session: kept } }
-  - { after: leaderActive by 2, wait: 2s, write: { path: /third, value: '3', through: 2, client: 2 } }
+  - { after: leaderEstablished by 2, wait: 2s, write: { path: /third, value: '3', through: 2, client: 2 } }
   - then: 3s
     expect:
       log: { 1: '2.3', 2: '2.3', 3: '1.3' }
@@ -30,7 +30,7 @@ steps:
         en: 1 and 2 have advanced to 2.3, in epoch 2; 3 is still at 1.3
         zh-CN: 1 和 2 在纪元 2 中已到 2.3；3 仍停在 1.3
   - { then: 0s, heal: all }
-  - after: learnerActive by 3 with epoch 2
+  - after: learnerReady by 3 with epoch 2
     wait: 1s
     expect: { sync: { learner: 3, mode: SNAP, rule: otherEpoch } }
   - then: 0s

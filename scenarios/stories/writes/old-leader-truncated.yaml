@@ -21,7 +21,7 @@ steps:
   - { at: 2s, write: { path: /first, value: '1', through: 3, session: kept } }
   - { after: clientAnswered by 1, wait: 100ms, partition: [[3], [1, 2]] }
   - { then: 100ms, write: { path: /second, value: '2', through: 3, session: kept } }
-  - after: leaderActive by 2
+  - after: leaderEstablished by 2
     wait: 5s
     expect:
       value: { at: 3, path: /second, is: '2' }

@@ -38,7 +38,7 @@ steps:
       text:
         en: '1 does not know yet: it learns of it by a COMMIT, which carries the zxid alone'
         zh-CN: 1 还不知道：它要等 COMMIT，而 COMMIT 只带 zxid
-  - after: delivered by 1 with zxid 1.2
+  - after: applied by 1 with zxid 1.2
     expect:
       value: { at: 1, path: /x, is: '1' }
       text: { en: only now does 1 answer its client, zh-CN: 直到此刻，1 才应答客户端 }

@@ -1,7 +1,6 @@
 /** The bugs of a story, and the same story with some of them fixed. */
 import { fixesAfter, rulesOfFixes, suspectsIn } from '../../../model/bugs/fixes.ts';
 import { bugRecords } from '../../../model/bugs/lookup.ts';
-import { variantMeant } from '../../../model/bugs/variants.ts';
 import { DEFAULT_RELEASE, openBugs, type Release, type VariantName } from '../../../model/index.ts';
 import { isRelease } from '../../../model/release.ts';
 import type { RunDescription as Story } from './resolved.ts';
@@ -30,7 +29,7 @@ export const openBugsIn = ({ ensemble }: Story): readonly VariantName[] =>
   openBugs.filter((bug) => ensemble.bugs === 'as-released' || ensemble.variants.includes(bug));
 
 export const variantsIn = (run: Story): readonly string[] => [
-  ...new Set([...run.ensemble.variants.map(variantMeant), ...openBugsIn(run)]),
+  ...new Set([...run.ensemble.variants, ...openBugsIn(run)]),
 ];
 
 export const switchedOff = (run: Story, names: readonly string[]): Story => ({

@@ -7,7 +7,6 @@ import { type Cast, clientProcess, requireClient, requireServer, numberOf } from
 import { readTime } from '../syntax/time.ts';
 import { readZxid } from '../syntax/zxidText.ts';
 import { targetMeant } from '../words/roles.ts';
-import { propertyNamed } from '../words/propertyNames.ts';
 
 /** @throws ScenarioError when it names a server that is not there. */
 export function resolveExpectation(expect: AuthoredExpectation, cast: Cast, path: Path): Expectation {
@@ -63,9 +62,9 @@ export function resolveExpectation(expect: AuthoredExpectation, cast: Cast, path
       }),
       unless,
     };
-  if ('reached' in expect) return { kind: 'reached', properties: expect.reached.map(propertyNamed), unless };
-  if ('breaks' in expect) return { kind: 'breaks', properties: expect.breaks.map(propertyNamed), unless };
-  if ('holds' in expect) return { kind: 'holds', properties: expect.holds.map(propertyNamed), unless };
+  if ('reached' in expect) return { kind: 'reached', properties: expect.reached, unless };
+  if ('breaks' in expect) return { kind: 'breaks', properties: expect.breaks, unless };
+  if ('holds' in expect) return { kind: 'holds', properties: expect.holds, unless };
   return { ...resolveByServer(expect, cast, path), unless };
 }
 

@@ -2,7 +2,7 @@
 import type { Moment } from '../../../sim/index.ts';
 import type { AuthoredStep, AuthoredWhen } from '../authored/authoredStep.ts';
 import { wordProblem } from '../words/wordProblem.ts';
-import { eventFields, eventNamed, eventWords, isSeenByClients, isSeenByNobody } from '../words/events.ts';
+import { eventFields, eventKinds, isSeenByClients, isSeenByNobody } from '../words/events.ts';
 import { whereOf } from '../shape/fields.ts';
 import { micros } from '../syntax/latencyText.ts';
 import { readOccurrence } from '../syntax/occurrence.ts';
@@ -40,7 +40,7 @@ export function momentOf(step: AuthoredStep, cast: Cast, path: Path): Moment {
   const place = [...path, 'after'];
   const when = readOccurrence(step.after);
   if (when === null) throw new TypeError('texts are checked before they are read');
-  const problem = wordProblem('event', eventWords, when.event);
+  const problem = wordProblem('event', eventKinds, when.event);
   if (problem !== null) throw new ScenarioError(place, problem);
   return whenOf(when, waitUs, cast, () => place);
 }
@@ -61,7 +61,7 @@ function whenOf(
   if ('problem' in read) throw new ScenarioError(placeOf(read.field), read.problem, { key: read.isKey });
   return {
     kind: 'when',
-    observed: eventNamed(event),
+    observed: event,
     us,
     nth: nth ?? 1,
     ...(by === undefined ? {} : { by: isClient ? clientProcess(cast, by) : by }),

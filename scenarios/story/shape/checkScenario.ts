@@ -1,6 +1,7 @@
 /** From unknown data to a story in the authored form: the shape is right, whatever it says. */
 import { checkShape } from './checkShape.ts';
 import type { Scenario } from '../authored/scenario.ts';
+import { withCurrentNames } from '../oldNames.ts';
 import { scenarioShape } from './scenarioShape.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { integer } from './shape.ts';
@@ -10,7 +11,7 @@ import type { Keyed } from './typed.ts';
 
 /**
  * @param value - Plain data, as JSON has it.
- * @returns The same value. What it says is checked by `resolveScenario`.
+ * @returns The story, with today's names. What it says is checked by `resolveScenario`.
  * @throws ScenarioError at the first mistake.
  */
 export function checkScenario(value: unknown): Scenario {
@@ -18,9 +19,10 @@ export function checkScenario(value: unknown): Scenario {
     throw new ScenarioError([], { id: 'error.emptyFile', params: {} });
   checkVersion(value);
   if (isWritten(value)) throw new ScenarioError([], { id: 'site.unread', params: {} });
-  checkShape(scenarioShape, value, []);
+  const story = withCurrentNames(value);
+  checkShape(scenarioShape, story, []);
   // The shape is the table of this type; the tests hold the two together.
-  return value as Scenario;
+  return story as Scenario;
 }
 
 /** Whether it has words that `casesOf` replaces. */

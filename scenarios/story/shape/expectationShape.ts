@@ -1,5 +1,5 @@
 /** The shape of an expectation. */
-import { situationWords, propertyWords } from '../words/propertyNames.ts';
+import { situationWords, propertyNames } from '../words/propertyNames.ts';
 import {
   byServer,
   data,
@@ -81,8 +81,8 @@ export const expectationShape = record(
       of: word('state', ['connected', 'disconnected', 'expired', 'closed']),
     },
     reached: listOf(word('property', situationWords), 1, 100),
-    breaks: listOf(word('property', propertyWords), 1, 100),
-    holds: listOf(word('property', propertyWords), 1, 100),
+    breaks: listOf(word('property', propertyNames), 1, 100),
+    holds: listOf(word('property', propertyNames), 1, 100),
     unless: word('word', ['a quorum has started']),
     text: localText,
   },

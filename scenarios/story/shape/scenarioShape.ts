@@ -3,7 +3,7 @@ import { ensembleShape } from './ensembleShape.ts';
 import { expectationShape } from './expectationShape.ts';
 import { inputShape } from './inputShape.ts';
 import { latency } from './latencyShape.ts';
-import { propertyWords } from '../words/propertyNames.ts';
+import { propertyNames } from '../words/propertyNames.ts';
 import {
   bugs,
   either,
@@ -59,7 +59,7 @@ export const scenarioShape = record(
     recording: integer(1, 3),
     bugs,
     expect: listOf(expectationShape, 0, 1_000),
-    breaks: listOf(word('property', propertyWords), 0, 100),
+    breaks: listOf(word('property', propertyNames), 0, 100),
     notSimulated: listOf(text(200), 0, 200),
     expectAt: timeAboveZero,
     until: timeAboveZero,

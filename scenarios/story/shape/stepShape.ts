@@ -1,7 +1,7 @@
 /** The shape of a step: one moment, one verb, and what goes with them. */
 import { verbNames, verbRecords, verbs } from '../verbs/all.ts';
 import { serverId, serverIds } from '../verbs/arguments.ts';
-import { eventWords } from '../words/events.ts';
+import { eventKinds } from '../words/events.ts';
 import { answeredVerbs, replyWords } from '../words/replies.ts';
 import { moments, STEPS_MAX } from '../words/vocabulary.ts';
 import { expectationShape } from './expectationShape.ts';
@@ -23,7 +23,7 @@ import { gates } from '../words/vocabulary.ts';
 const EVENTS_OF_INSTANT_MAX = 1_000_000;
 
 const when = record(
-  { event: word('event', eventWords), by: serverId, nth: integer(1, 1_000_000) },
+  { event: word('event', eventKinds), by: serverId, nth: integer(1, 1_000_000) },
   ['event'],
   { others: scalar },
 );

@@ -1,4 +1,5 @@
 /** Reads a story from the text of a file: YAML, and so JSON too. Errors know their line and column. */
+import { withCurrentNames } from '../oldNames.ts';
 import { isRest } from '../resolve/targets.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { type Position, ScenarioError } from '../../text/mistakes/scenarioError.ts';
@@ -70,7 +71,7 @@ function storyIn<Read>(text: string, format: YamlFormat, read: (value: unknown) 
   const document = readYaml(text, format);
   const place = (error: ScenarioError): ScenarioError => placed(document, error);
   try {
-    const story = read(withListsOfSides(plainValue(document)));
+    const story = read(withListsOfSides(withCurrentNames(plainValue(document))));
     return { ...story, place, positionOf: (at: Place) => positionOf(document, at) };
   } catch (error) {
     throw error instanceof ScenarioError && error.position === null

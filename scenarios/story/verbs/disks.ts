@@ -90,10 +90,10 @@ const NEED_DISKS = [
   'leader completeness',
   'truncation durability',
   'history consistency',
-  'one payload a zxid',
+  'one transaction per zxid',
   'log matching',
   'contiguity',
-  'restart equals memory',
+  'restart preserves acknowledged state',
   'equal trees',
   'no ephemeral outlives its session',
   'a session resumes if it is open',
@@ -104,7 +104,7 @@ const NEED_DISKS = [
   'events match the reference',
   'one configuration per version',
   'configurations form a chain',
-  'a write reaches everybody',
+  'a write reaches every server',
   'a silent session expires',
 ];
 

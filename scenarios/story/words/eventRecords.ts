@@ -96,11 +96,6 @@ type Entries<Records> = Records extends Events
   ? { [Kind in keyof Records]: Records[Kind] & { kind: Kind } }[keyof Records]
   : never;
 
-/** The kind of event for each plain name. */
-export type KindsByPlainName = {
-  readonly [One in Extract<Entries<Group>, { plainName: string }> as One['plainName']]: One['kind'];
-};
-
 /** Asks for each kind of observation that is in no group, so that it does not compile. */
 type AllGrouped = Record<Exclude<ZabObservation['kind'], Entries<Group>['kind']>, unknown>;
 

@@ -1,5 +1,4 @@
 /** Properties that are broken, each with its sentence: English. */
-import { propertyTitle } from '../../../model/index.ts';
 import { sayFrom } from '../catalogue.ts';
 import { moment } from '../format.ts';
 import { propertySentencesInEnglish } from '../propertySentences.ts';
@@ -10,7 +9,7 @@ const said = (claim: PropertySentence): string =>
 
 export const breachesInEnglish = {
   'line.propertyBroken': (p: { name: string; sentence: PropertySentence; atUs: number }) =>
-    `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}. The property requires: ${said(p.sentence)}`,
+    `"${p.name}" is violated at ${moment(p.atUs, 4)}. The property requires: ${said(p.sentence)}`,
   'line.brokenAsExpected': (p: { name: string; sentence: PropertySentence; atUs: number }) =>
-    `"${propertyTitle(p.name)}" is violated at ${moment(p.atUs, 4)}, as expected. The property requires: ${said(p.sentence)}`,
+    `"${p.name}" is violated at ${moment(p.atUs, 4)}, as expected. The property requires: ${said(p.sentence)}`,
 };

@@ -11,7 +11,7 @@ const unreadable = {
   parentMissing: 'its log creates a znode whose parent is missing',
 };
 
-function badState({ server, what, peer, zxid: seen, expected }: Seen<'badState'>): string {
+function protocolViolation({ server, what, peer, zxid: seen, expected }: Seen<'protocolViolation'>): string {
   const it = zxid(seen);
   const next = expected === null ? 'another zxid' : zxid(expected);
   return {
@@ -48,7 +48,7 @@ export const broadcastInEnglish = {
     `${p.server} appends ${zxid(p.zxid)} to its log: ${txnText(p.txn)}`,
   'line.logSynced': (p: Seen<'logSynced'> & Remarked<'logSynced'>) =>
     `${p.server} has ${remark(p, 'onDisk', 'synced its log to disk', 'flushed its log')} up to ${zxid(p.zxid)}${p.count === 1 ? '' : ` (${count(p.count, 'record')} at once)`}`,
-  'line.acked': (p: Seen<'acked'> & Remarked<'acked'>) => {
+  'line.ackSent': (p: Seen<'ackSent'> & Remarked<'ackSent'>) => {
     const where = remark(p, 'onDisk', 'on disk', remark(p, 'notSynced', UNSYNCED));
     return where === ''
       ? `${p.server} acknowledges ${zxid(p.zxid)} to ${p.leader}`
@@ -63,7 +63,7 @@ export const broadcastInEnglish = {
   },
   'line.committedMany': (p: { server: number; epoch: number; total: number; zxid: number }) =>
     `${p.server} has committed ${count(p.total, 'transaction')} of epoch ${p.epoch} so far, up to ${zxid(p.zxid)}`,
-  'line.delivered': (p: { server: number; zxid: number; txn: Txn }) =>
+  'line.applied': (p: { server: number; zxid: number; txn: Txn }) =>
     `${p.server} applies ${zxid(p.zxid)}: ${txnText(p.txn)}`,
   'line.fastForwarded': (p: Seen<'fastForwarded'>) => {
     const what = p.count === 1 ? zxid(p.to) : `${count(p.count, 'transaction')}, up to ${zxid(p.to)},`;
@@ -73,5 +73,5 @@ export const broadcastInEnglish = {
     `${p.server}'s log writer dies as it acknowledges ${zxid(p.zxid)} on a closed connection, with more proposals in its queue`,
   'line.logUnreadable': (p: Seen<'logUnreadable'>) =>
     `${p.server} reads its data from disk again, but ${unreadable[p.reason ?? 'logEmpty']}, so it cannot begin an election`,
-  'line.badState': (p: Seen<'badState'>) => badState(p),
+  'line.protocolViolation': (p: Seen<'protocolViolation'>) => protocolViolation(p),
 };

@@ -36,13 +36,13 @@ export const discoveryInEnglish = {
         ? `${names(p.voters)} alone is a quorum`
         : `${names(p.voters)} ${asQuorum(p)} ${have(p.voters)} registered`
     }, and ${promises(p.epoch, p.highest)}`,
-  'line.epochAccepted': (p: Seen<'epochAccepted'> & Remarked<'epochAccepted'>) =>
+  'line.ackEpochSent': (p: Seen<'ackEpochSent'> & Remarked<'ackEpochSent'>) =>
     p.currentEpoch === null
       ? `${p.server} has already promised epoch ${p.epoch}: it reports that to ${p.leader}, and makes no new promise`
       : `${p.server} promises ${p.leader} epoch ${p.epoch}${remark(p, 'stored', ', stores that on disk')} and reports its history: ${history({ ...p, currentEpoch: p.currentEpoch })}`,
   'line.epochRefused': (p: Seen<'epochRefused'>) =>
     `${p.server} refuses ${p.leader} as leader of epoch ${p.epoch}: it has already promised epoch ${p.acceptedEpoch}`,
-  'line.epochAcked': (p: Seen<'epochAcked'> & Remarked<'epochAcked'>) =>
+  'line.ackEpochReceived': (p: Seen<'ackEpochReceived'> & Remarked<'ackEpochReceived'>) =>
     p.counted
       ? `${p.server} counts ${p.learner}'s promise${remark(p, 'notNewer', `: ${p.learner}'s history is not newer`)}`
       : `${p.server} does not count ${p.learner}'s promise`,

@@ -75,7 +75,7 @@ const unconfirmed: Readonly<Record<Seen<'leaderUnconfirmed'>['reason'], (leader:
   otherRound: () => 'those votes are from another round',
 };
 
-const retries = ({ resent }: Seen<'backOff'>): string =>
+const retries = ({ resent }: Seen<'backedOff'>): string =>
   resent ? 'resends its vote to every server' : 'redials every server';
 
 export const electionInEnglish = {
@@ -89,7 +89,7 @@ export const electionInEnglish = {
     return `${starts}: round ${p.round}, ${isOne ? 'votes' : 'each votes'} for itself (${candidate(p.vote)})`;
   },
   'line.booted': (p: { server: number; life: number }) => `${p.server} ${p.life > 1 ? 'restarts' : 'starts'}`,
-  'line.roundStarted': (p: Seen<'roundStart'>) =>
+  'line.roundStarted': (p: Seen<'roundStarted'>) =>
     p.vote === null
       ? `${p.server} has no vote and asks which server leads`
       : `${p.server} starts an election: round ${p.round}, votes for ${votesFor(p.server, p.vote)} (${candidate(p.vote)})`,
@@ -156,7 +156,7 @@ export const electionInEnglish = {
   },
   'line.unconfirmed': (p: Seen<'leaderUnconfirmed'>) =>
     `${p.server} does not join ${p.leader} yet: ${unconfirmed[p.reason](p.leader)}`,
-  'line.asksAgain': (p: Seen<'backOff'>) =>
+  'line.asksAgain': (p: Seen<'backedOff'>) =>
     `${p.server} has heard nothing new and ${retries(p)}; next retry in ${ms(p.nextMs)}`,
-  'line.backOff': (p: Seen<'backOff'>) => `${p.server} ${retries(p)}; next retry in ${ms(p.nextMs)}`,
+  'line.backedOff': (p: Seen<'backedOff'>) => `${p.server} ${retries(p)}; next retry in ${ms(p.nextMs)}`,
 };

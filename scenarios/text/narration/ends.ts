@@ -4,7 +4,7 @@ import { type Counted, hasCountedEnough, ms, type Observation, others, type Seen
 
 const REFILL = 'empty its data directory if a quorum of other servers has the data: it will get it from them';
 
-const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = {
+const refused: Readonly<Record<Observation<'startRefused'>['reason'], string>> = {
   epochsInconsistent: `its epoch files do not match its log, or each other. Restore the right files, or ${REFILL}`,
   recordTooLarge: `a transaction in its log is too large to be read. Raise jute.maxbuffer, or ${REFILL}`,
   logWithoutSnapshot: `it has a log but no snapshot. After an upgrade from 3.4, set snapshot.trust.empty=true. Otherwise restore the snapshot, or ${REFILL}`,
@@ -41,7 +41,7 @@ const limit = (p: Timed): string => (p.limit ? `${ms(p.limit.ms)} (${p.limit.set
 export type Timed = Pick<Observation<'leaderLost'>, 'limit'>;
 
 export const endsInEnglish = {
-  'line.bootRefused': (p: Seen<'bootRefused'>) => `${p.server} refuses to start: ${refused[p.reason]}`,
+  'line.startRefused': (p: Seen<'startRefused'>) => `${p.server} refuses to start: ${refused[p.reason]}`,
   'line.steppedDown': (p: { server: number; epoch: number; reason: StepDown } & Timed & Counted) => {
     const rest = others(p.voters, p.server);
     const role = (p.count ?? Infinity) <= rest.length ? '' : `voter${rest.length > 1 ? 's' : ''} `;

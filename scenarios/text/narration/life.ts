@@ -19,7 +19,7 @@ const snapshots: Readonly<Record<Observation<'snapshotTaken'>['reason'], string>
 
 export const lifeInEnglish = {
   'line.step': (p: { verb: string; process: Party }) => `Step: ${p.verb} ${who(p.process)}`,
-  'line.recovered': (p: Seen<'recovered'>) => {
+  'line.diskLoaded': (p: Seen<'diskLoaded'>) => {
     const loaded = [
       ...(p.snapshot === null ? [] : [`snapshot ${zxid(p.snapshot)}`]),
       ...(p.replayed === 0 ? [] : [`${count(p.replayed, 'transaction')} from its log`]),

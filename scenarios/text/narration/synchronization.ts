@@ -88,11 +88,11 @@ export const synchronizationInEnglish = {
       ? takes
       : `${takes}: ${count(lost, 'transaction')} of its own ${lost === 1 ? 'is' : 'are'} gone`;
   },
-  'line.newLeaderAccepted': (p: Seen<'newLeaderAccepted'>) =>
+  'line.newLeaderAckSent': (p: Seen<'newLeaderAckSent'>) =>
     `${p.server} is at ${zxid(p.zxid)}, and accepts ${p.leader} as leader of epoch ${p.epoch}`,
-  'line.newLeaderAcked': (p: Seen<'newLeaderAcked'>) =>
+  'line.newLeaderAckReceived': (p: Seen<'newLeaderAckReceived'>) =>
     `${p.server} receives ${p.learner}'s ACK of NEWLEADER${p.counted ? '' : ' and does not count it'}`,
-  'line.leaderActive': (
+  'line.leaderEstablished': (
     p: {
       server: number;
       epoch: number;
@@ -102,7 +102,7 @@ export const synchronizationInEnglish = {
       /** Whether its larger id decided the election, and no other line says so. */
       isForItsId: boolean;
     } & Counted &
-      Remarked<'leaderActive'>,
+      Remarked<'leaderEstablished'>,
   ) => {
     const history =
       p.historyLength === 0
@@ -114,6 +114,6 @@ export const synchronizationInEnglish = {
     const voters = `${names(p.voters)} ${asQuorum(p)}`;
     return `${leads}: ${remark(p, 'haveHistory', `${voters} ${have(p.voters)} ${history}`, `it counts ${voters} as synchronised`)}`;
   },
-  'line.learnerActive': (p: Seen<'learnerActive'> & Remarked<'learnerActive'>) =>
+  'line.learnerReady': (p: Seen<'learnerReady'> & Remarked<'learnerReady'>) =>
     `${p.server} ${remark(p, 'upToDate', 'is up to date', 'ends its synchronisation')} with ${p.leader} and serves clients`,
 };

@@ -1,5 +1,4 @@
 /** How expectations and properties turned out: English. */
-import { propertyTitle } from '../../../model/index.ts';
 import { sayFrom } from '../catalogue.ts';
 import { expectationsInEnglish } from '../expectations.ts';
 import { list } from '../format.ts';
@@ -19,11 +18,11 @@ export const verdictsInEnglish = {
     `The procedure stops: its time is over, and it is not true that ${said(p.text)}`,
   'line.notJudged': (p: { text: Expected; why: Expected }) =>
     `Does not apply: ${said(p.text)} (${said(p.why)})`,
-  'line.notBroken': (p: { name: string }) => `Not as expected: "${propertyTitle(p.name)}" was never violated`,
+  'line.notBroken': (p: { name: string }) => `Not as expected: "${p.name}" was never violated`,
   'line.neverJudged': (p: { text: Expected }) =>
     `Not as expected: ${said(p.text)} (never checked: its event or its time did not come before the end)`,
   'line.propertiesHeld': (p: { names: readonly string[] }) =>
     p.names.length > NAMES_MAX
       ? `Held throughout: ${p.names.length} properties`
-      : `Held throughout: ${list(p.names.map(propertyTitle), 'en')}`,
+      : `Held throughout: ${list(p.names, 'en')}`,
 };

@@ -21,14 +21,14 @@ export type Seen<Kind extends ZabObservation['kind']> = Observation<Kind> & { re
 /** The clauses that say more than their trace entry, by its kind. `scenarios/run/narration` must have a predicate for each. */
 export interface RemarksOf {
   roundAdopted: 'keepsCandidate';
-  epochAccepted: 'stored';
-  epochAcked: 'notNewer';
+  ackEpochSent: 'stored';
+  ackEpochReceived: 'notNewer';
   epochEstablished: 'promised';
   truncated: 'leaderLacks' | RemarksOfThePast;
-  leaderActive: 'haveHistory';
-  learnerActive: 'upToDate';
+  leaderEstablished: 'haveHistory';
+  learnerReady: 'upToDate';
   logSynced: 'onDisk';
-  acked: 'onDisk' | 'notSynced';
+  ackSent: 'onDisk' | 'notSynced';
   committed: 'onDisk' | 'notSynced' | 'onNoOtherDisk';
   configurationSeen: 'needsBoth';
   configurationWritten: 'onlyInMemory';

@@ -1,5 +1,4 @@
 /** What properties are called: Chinese. */
-import { propertyTitle } from '../../../model/index.ts';
 import type { Translation } from '../catalogue.ts';
 import type { propertiesInEnglish } from '../properties.ts';
 import { titles } from './records/titles.ts';
@@ -20,5 +19,5 @@ export const propertiesInChinese: Translation<typeof propertiesInEnglish> = {
 /** @returns Its title in Chinese, followed by the English one, which stories accept. */
 export function propertyInChinese(name: string): string {
   const title = titleOf(name);
-  return title === undefined ? name : `${title}（${propertyTitle(name)}）`;
+  return title === undefined ? name : `${title}（${name}）`;
 }

@@ -61,7 +61,7 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
       return '它被杀死';
     case 'exit':
       return '它退出';
-    case 'recovered':
+    case 'diskLoaded':
       return isFirstStart ? '它首次启动' : '它重启';
     case 'truncated':
       return `领导者 ${peer} 让它把日志截断到 ${id(deed)}`;
@@ -81,21 +81,21 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
       return `它在${deed.source === 'proposal' ? '提案' : ' NEWLEADER '}中看到投票者列表`;
     case 'fastForwarded':
       return '它的角色结束，并应用了日志的剩余部分';
-    case 'leaderActive':
+    case 'leaderEstablished':
       return `它确立为纪元 ${deed.epoch} 的领导者`;
     case 'epochEstablished':
       return `它作为领导者开始纪元 ${deed.epoch}`;
     case 'epochProposed':
       return `它提议纪元 ${deed.epoch}`;
-    case 'delivered':
+    case 'applied':
       return `它应用了 ${id(deed)}`;
     case 'appended':
       return `它把 ${id(deed)} 写入日志`;
     case 'snapshotTaken':
       return `它写出快照 ${id(deed)}`;
-    case 'newLeaderAccepted':
+    case 'newLeaderAckSent':
       return `它接受 ${deed.leader} 为领导者`;
-    case 'epochAccepted':
+    case 'ackEpochSent':
       return `它向 ${deed.leader} 承诺纪元 ${deed.epoch}`;
     case 'leaderLost':
     case 'steppedDown':
@@ -113,13 +113,13 @@ const byWeight = (decision: Decision): string => (isByWeight(decision) ? '（按
 
 const gotText = ({ record, origin }: { record: LogRecord; origin: Origin }): string =>
   isOwnDeed(origin, record.zxid)
-    ? `在 ${at(origin.row)} ${origin.deed.kind === 'delivered' ? `应用了 ${id(record)}` : `把 ${id(record)} 写入日志`}`
+    ? `在 ${at(origin.row)} ${origin.deed.kind === 'applied' ? `应用了 ${id(record)}` : `把 ${id(record)} 写入日志`}`
     : `得到了 ${id(record)}${when(origin)}`;
 
 function ackText({ server, leader, ack, row }: Acked): string {
   if (ack === undefined)
     return `领导者 ${leader} 在 ${at(row)} 依靠了${server === leader ? '自己' : ` ${server} `}的确认`;
-  return `${server} 在 ${at(row)} 确认了${ack.kind === 'newLeaderAccepted' ? `领导者 ${leader} 的历史` : ` ${id(ack.data)}`}`;
+  return `${server} 在 ${at(row)} 确认了${ack.kind === 'newLeaderAckSent' ? `领导者 ${leader} 的历史` : ` ${id(ack.data)}`}`;
 }
 
 const fields: Readonly<Record<string, string>> = { peerEpoch: '纪元', zxid: ' zxid', sid: '服务器 id' };
@@ -255,7 +255,7 @@ export const chinese: Translation<typeof english> = {
   keptZxid: ({ sync }) =>
     `${sync.data.learner} 在 ${at(sync)} 从领导者 ${sync.node} 得到空的 DIFF，因而仍停在 ${reported(sync)}。`,
   gotValue: (p) =>
-    p.origin.deed.kind === 'delivered' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
+    p.origin.deed.kind === 'applied' && p.field === 'zxid' && isOwnDeed(p.origin, p.value)
       ? `${p.server} 在 ${at(p.origin.row)} 应用了 ${whole(p.origin.deed.record)}。`
       : `${p.server} ${p.origin.isFirstStart ? '从磁盘读到' : '得到'}了${p.field === 'zxid' ? ` zxid ${zxidAsPair(p.value)}` : `纪元 ${p.value}`}${when(p.origin)}。`,
   handedOver: (p) => `在 ${at(p.row)}，重配置让 ${p.server} 不经选举成为领导者。`,

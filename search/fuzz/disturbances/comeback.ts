@@ -89,13 +89,13 @@ function briefQuorum(context: DisturbanceContext): readonly AuthoredStep[] {
 function interruption(context: DisturbanceContext, learner: number, leader: number): readonly AuthoredStep[] {
   const { choices, ids } = context;
   const event = choices.pick([
-    'epochAccepted',
+    'ackEpochSent',
     'syncReceived',
     'syncReceived',
     'syncReceived',
-    'newLeaderAcked',
+    'newLeaderAckReceived',
   ]);
-  const nth = event === 'epochAccepted' ? '2nd ' : '';
+  const nth = event === 'ackEpochSent' ? '2nd ' : '';
   const moment = {
     after: `${nth}${event} by ${learner}`,
     wait: `${choices.chance(60) ? 0 : choices.below(8_000)}us`,
@@ -110,7 +110,7 @@ function interruption(context: DisturbanceContext, learner: number, leader: numb
   // Packets of a synchronisation are sent together, so a fault falls between two only if the later one is held.
   const message = { type: choices.pick(['commit', 'newLeader', 'newLeader'] as const) };
   const held = {
-    after: `2nd epochAccepted by ${learner}`,
+    after: `2nd ackEpochSent by ${learner}`,
     hold: [leader, learner],
     message,
     as: 'return',

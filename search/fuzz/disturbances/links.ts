@@ -49,7 +49,7 @@ export function isolateLeader(context: DisturbanceContext): readonly AuthoredSte
   const rest = others(ids, [leader]);
   return [
     {
-      after: `leaderActive by ${leader}`,
+      after: `leaderEstablished by ${leader}`,
       wait: ms(choices.pick([0, 2, 100, 1_000, 4_000])),
       partition: [[leader], rest],
       for: ms(lastingMs),
@@ -66,7 +66,7 @@ export function pauseLeader(context: DisturbanceContext): readonly AuthoredStep[
   const leader = 1 + choices.below(swarm.servers);
   return [
     {
-      after: `leaderActive by ${leader}`,
+      after: `leaderEstablished by ${leader}`,
       wait: ms(choices.pick([0, 2, 100, 1_000, 4_000])),
       pause: leader,
       for: ms(Math.max(1, drawLastingMs(context))),

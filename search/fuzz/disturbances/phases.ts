@@ -8,21 +8,21 @@ import { type DisturbanceContext, drawWrite, ms, others, thenAfter } from './con
 
 /** What is seen by a learner, and what by a leader, from the vote to the first transaction. */
 const OF_LEARNERS: readonly ZabObservation['kind'][] = [
-  'epochAccepted',
+  'ackEpochSent',
   'syncReceived',
   'truncated',
   'truncated',
   'databaseReplaced',
-  'newLeaderAccepted',
-  'newLeaderAcked',
-  'learnerActive',
+  'newLeaderAckSent',
+  'newLeaderAckReceived',
+  'learnerReady',
 ];
 const OF_LEADERS: readonly ZabObservation['kind'][] = [
   'leaderStarts',
   'epochProposed',
   'syncDecided',
   'epochEstablished',
-  'leaderActive',
+  'leaderEstablished',
 ];
 
 const WAITS = ['0s', '0s', '200us', '1ms', '5ms', '30ms'] as const;
@@ -66,7 +66,7 @@ export function fork(context: DisturbanceContext): readonly AuthoredStep[] {
   // Only a leader logs alone.
   const moment = choices.chance(75)
     ? {
-        after: `${choices.pick(['', '', '2nd ', '3rd '])}leaderActive by ${alone}`,
+        after: `${choices.pick(['', '', '2nd ', '3rd '])}leaderEstablished by ${alone}`,
         wait: ms(choices.pick([0, 5, 300, 1_500, 3_000])),
       }
     : { at: ms(choices.between(500, swarm.busyMs - 6_000)) };

@@ -82,8 +82,8 @@ export function crashNewLeader(context: DisturbanceContext): readonly AuthoredSt
   const { choices, swarm } = context;
   const leader = 1 + choices.below(swarm.servers);
   const event = choices.pick([
-    'leaderActive',
-    'leaderActive',
+    'leaderEstablished',
+    'leaderEstablished',
     'leaderStarts',
     'epochEstablished',
     'proposed',
@@ -140,7 +140,7 @@ export function privateWrites(context: DisturbanceContext): readonly AuthoredSte
   const { choices, ids, swarm } = context;
   const alone = 1 + choices.below(swarm.servers);
   const moment = choices.chance(50)
-    ? ({ after: `leaderActive by ${alone}`, wait: ms(choices.pick([0, 1, 50, 800])) } as const)
+    ? ({ after: `leaderEstablished by ${alone}`, wait: ms(choices.pick([0, 1, 50, 800])) } as const)
     : drawMoment(context);
   const crash: readonly AuthoredFault[] = [
     { kill: alone },

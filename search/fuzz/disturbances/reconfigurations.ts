@@ -85,7 +85,7 @@ const EVENTS: readonly ZabObservation['kind'][] = [
   'configurationActivated',
   'handedOver',
   'epochProposed',
-  'newLeaderAccepted',
+  'newLeaderAckSent',
 ];
 
 /** Each round may change the members, is hit by a fault at about that time, and restarts servers. It begins with what the one before has left. */

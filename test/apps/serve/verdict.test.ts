@@ -67,7 +67,7 @@ describe('serve --strict', () => {
       'not met: 2 is down',
       ['tick 2s'],
       {},
-      expectsDown('{ after: 9th leaderActive, kill: 1, optional: true }', 2),
+      expectsDown('{ after: 9th leaderEstablished, kill: 1, optional: true }', 2),
     ],
     [3, 'nothing happened', ['heal', 'lag 1 0s', 'slow 1 normal', 'start 1', 'resume 1'], {}, undefined],
     [0, '', ['lag 1 1s'], {}, undefined],

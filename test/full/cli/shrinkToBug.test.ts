@@ -19,7 +19,7 @@ steps:
   - { at: 461ms, cut: [3, 4], for: 1s }
   - { at: 1.466s, write: { path: /x, value: 3, through: 3, client: 2 } }
 until: 61s`);
-  const property = 'a write reaches everybody';
+  const property = 'a write reaches every server';
   const shortestFor = async (options: CampaignOptions) => {
     const subject = await subjectOf(fuzzSetting(options).options);
     const short = given(await subject.shrink({ story, kept: 0 }, property, { attemptsMax: 250 })).story;

@@ -91,7 +91,7 @@ it('explore says what it left out', async () => {
     complete: true,
     leftOut: {
       steps: 3,
-      notChecked: expect.arrayContaining(['a write is answered']) as unknown,
+      notChecked: expect.arrayContaining(['a request is answered']) as unknown,
       notExercised: expect.arrayContaining(['leader completeness']) as unknown,
       notTried: ['crashes', 'powerFailures', 'partitions'],
       writesOnly: '/explored',
@@ -132,7 +132,10 @@ describe('a violation that comes from a known bug', () => {
     }
     expect(await printed(['run', capsule], directory)).toContain(text);
     const { properties } = await documentOf<ResultDocument>(['run', capsule], directory);
-    expect(properties.find(({ name }) => name === 'no bad state')).toMatchObject({ held: false, knownBug });
+    expect(properties.find(({ name }) => name === 'no protocol violation')).toMatchObject({
+      held: false,
+      knownBug,
+    });
     expect(await printed(['check', 'found', '--no-built-in'], directory)).toContain(text);
     expect(await documentOf(['check', 'found', '--no-built-in'], directory)).toMatchObject({
       capsules: [{ knownBug }],

@@ -17,7 +17,7 @@ const folder = folderWith({
   'no-sync.cfg': cfgOf((id) => `zk${id}`, 'forceSync=no\n'),
   'sound.yaml': storyOf('{ at: 2s, kill: 1 }', 'expect: [{ leader: 3 }]'),
   'unmet.yaml': storyOf('{ at: 2s, kill: 1 }', 'expect: [{ leader: 2 }]'),
-  'never.yaml': storyOf('{ after: 9th leaderActive, kill: 1 }'),
+  'never.yaml': storyOf('{ after: 9th leaderEstablished, kill: 1 }'),
   'late.yaml': storyOf('{ at: 1m, kill: 1 }'),
   'one-port.cfg': cfgOf(() => 'zk'),
   'alone.cfg': 'tickTime=2000\ndataDir=/d\nclientPort=2181\n',

@@ -57,7 +57,7 @@ describe('a bug that is open in every release', () => {
       played(applySettings(storyOf('zookeeper-5094'), [`variants=${variants}`])).properties.flatMap(
         ({ name, mood, held }) => (mood === 'always' && !held ? [name] : []),
       );
-    const name = 'restart equals memory';
+    const name = 'restart preserves acknowledged state';
     expect(brokenWith('trunc-of-committed')).not.toContain(name);
     expect(brokenWith('trunc-of-committed,ZOOKEEPER-5094')).toContain(name);
   });

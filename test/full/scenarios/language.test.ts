@@ -79,8 +79,8 @@ describe('the catalogue of messages', () => {
   });
 
   it('shows the title of a property, not the name that files keep', () => {
-    expect(say(propertyName('honest tally'), 'en')).toBe('counted votes were cast');
-    expect(say(propertyName('no bad state'), 'en')).toBe('no protocol violation');
+    expect(say(propertyName('counted votes were cast'), 'en')).toBe('counted votes were cast');
+    expect(say(propertyName('no protocol violation'), 'en')).toBe('no protocol violation');
     expect(say(propertyName('total order'), 'en')).toBe('total order');
     expect(say(propertyName('toString'), 'en')).toBe('toString');
   });

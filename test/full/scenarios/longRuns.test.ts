@@ -79,7 +79,7 @@ describe('a run that forgets', () => {
   });
 
   it('finds a write that is lost late, with the same evidence', () => {
-    const acked = `acked by 1 with zxid 1.${WRITES + 3}`;
+    const acked = `ackSent by 1 with zxid 1.${WRITES + 3}`;
     const answered = `${WRITES + 1}st clientAnswered by 1`;
     const steps = [
       ...first,

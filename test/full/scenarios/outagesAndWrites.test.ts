@@ -75,7 +75,7 @@ function faultsOf(ids: number[], at: string): fc.Arbitrary<readonly Step[]> {
       port: fc.constantFrom('quorum', 'election'),
       thread: fc.constantFrom('prep', 'sync', 'commit', 'main'),
       operation: fc.constantFrom('append', 'sync', 'write'),
-      after: fc.constantFrom('configurationSeen', 'acked', 'configurationActivated'),
+      after: fc.constantFrom('configurationSeen', 'ackSent', 'configurationActivated'),
     })
     .chain(({ order, count, time, port, thread, operation, after }) => {
       const [one = 1, other = 2] = order;

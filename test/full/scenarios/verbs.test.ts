@@ -64,7 +64,7 @@ function behaviourOf(steps: readonly object[]): { readonly rows: string; readonl
   run.world.trace = trace;
   run.advance(PLAYED_US);
   const seen = [...trace.rows()].filter(({ kind }) =>
-    ['deliver', 'delivered', 'diskDone', 'recovered', 'stateChanged'].includes(kind),
+    ['deliver', 'applied', 'diskDone', 'diskLoaded', 'stateChanged'].includes(kind),
   );
   return { rows: seen.map(({ t, kind, node }) => `${t} ${kind} ${node}`).join(), digest: run.world.digest() };
 }

@@ -57,7 +57,7 @@ let found: Promise<number> | undefined;
 function runWithBug(): Promise<number> {
   const subject = storySubject(old);
   return (found ??= firstRun(async (run) => {
-    if ((await play(subject, run)).failure?.property !== 'no bad state') return false;
+    if ((await play(subject, run)).failure?.property !== 'no protocol violation') return false;
     return (await bugsToAccept(subject, subject.draw(`1/${run}`), [])).join() === 'ZOOKEEPER-4394';
   }));
 }
@@ -120,7 +120,7 @@ it('only the bug behind a failure accepts it', async () => {
   const run = await runWithBug();
   const failureWith = async (bug: string) => (await play(claiming(old, { claim }, [bug]), run)).failure;
   expect(await failureWith('ZOOKEEPER-4394')).toBeNull();
-  expect(await failureWith('ZOOKEEPER-2332')).toMatchObject({ property: 'no bad state' });
+  expect(await failureWith('ZOOKEEPER-2332')).toMatchObject({ property: 'no protocol violation' });
   const subject = storySubject(rolling);
   expect(
     await bugsToAccept(subject, { story: drawnStory('twoOldBugs'), kept: rolling.steps.length }, [

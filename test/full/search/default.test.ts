@@ -95,7 +95,7 @@ it('draws each schedule, programs, znodes and single servers', async () => {
 
 it.each([
   ['1208', 'no ephemeral outlives its session'],
-  ['4394', 'no bad state'],
+  ['4394', 'no protocol violation'],
 ])('--bug %s needs no other option', async (bug, property) => {
   const violated: string[] = [];
   for await (const { failures } of chunksOf({ bug }, 2)) {
@@ -159,7 +159,7 @@ describe('stories that it has found in the sound model', () => {
     ];
     expect(violatedBy({ ensemble, steps, until: '20m' })).toBeNull();
     expect(violatedBy({ ensemble: { ...ensemble, variants: ['ZOOKEEPER-2247'] }, steps, until: '20m' })).toBe(
-      'a write is answered',
+      'a request is answered',
     );
   });
 

@@ -173,9 +173,9 @@ describe('the disturbances', () => {
     for (const word of [
       '"leader"',
       '"a follower"',
-      'leaderActive by',
+      'leaderEstablished by',
       'appended by',
-      'epochAccepted',
+      'ackEpochSent',
       '"torn"',
     ])
       expect(texts).toContain(word);

@@ -39,7 +39,7 @@ steps:
   - { at: 20022294us, partition: [[1, 2], [3, 4, 5]], for: 65s }
   - { at: 46022294us, restart: [1, 2] }
   - { at: 58022294us, write: { through: 3, path: /x, value: "1" } }`);
-  const story = shrunk(found, 3, 'one backed leader');
+  const story = shrunk(found, 3, 'one elected leader per round');
   expect(story.steps).toMatchObject([
     ...found.steps.slice(0, 3),
     { after: 'committed with zxid 1.2' },
@@ -62,7 +62,7 @@ steps:
   - { at: 810ms, restart: [2, 3] }
   - { at: 890ms, restart: [2, 3] }
   - { at: 2s, write: { through: 4, path: /x, value: "1" } }`);
-  const story = shrunk(found, 0, 'one backed leader');
+  const story = shrunk(found, 0, 'one elected leader per round');
   expect(story.ensemble).toEqual({ servers: 3, spare: [4, 5] });
   expect([story.network, story.disk]).toEqual([undefined, undefined]);
   expect(harmsWith(story, 'x')).toContain('split-brain');

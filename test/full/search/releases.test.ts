@@ -131,7 +131,7 @@ it('servers of 3.4.5 that cannot join a leader of another round violate a proper
   const { played, resolved, swarm } = fuzzCase({ profile: 'everything', release: '3.4.5' }, 'all-3.4.5/2373');
   const { property } = given(played.failure);
   expect([property, knownBugBehind(resolved, property)?.names]).toEqual([
-    'a write reaches everybody',
+    'a write reaches every server',
     // With either fix, and also with other delays, they join.
     ['ZOOKEEPER-1732', 'ZOOKEEPER-3756'],
   ]);

@@ -70,7 +70,7 @@ it('calls no write lost that only a former leader of its epoch lacks', () => {
     'at: 30s, restart: 3',
     grown(50, 2),
     grown(80, 3),
-    'after: 4th roundStart by 3, write: { through: 5, path: /x, value: 1 }',
+    'after: 4th roundStarted by 3, write: { through: 5, path: /x, value: 1 }',
   );
   expect(inquiryOf(story).harms?.map(({ name }) => name)).toEqual(['split-brain']);
   expect(runScenario(story).properties.find(({ name }) => name === 'nothing answered is lost')?.held).toBe(

@@ -179,7 +179,7 @@ describe('the picture shows what the trace says', () => {
       sceneOf(replay, i).servers.flatMap(({ id, crown, isHollow }) =>
         crown === null ? [] : [[id, crown, isHollow]],
       );
-    const established = replay.keys.find(({ id }) => id === 'line.leaderActive')?.row ?? 0;
+    const established = replay.keys.find(({ id }) => id === 'line.leaderEstablished')?.row ?? 0;
     expect(crownsAt((decision?.row ?? 0) - 1)).toEqual([]);
     expect(crownsAt(decision?.row ?? 0)).toEqual([[3, 'open', true]]);
     expect(crownsAt(established - 1)).toEqual([[3, 'open', true]]);

@@ -72,13 +72,13 @@ class Rows {
     // The thread of a leader that hangs in a story is the one that proposes.
     if (traceRow.kind === 'hang' && role.isEstablished)
       role.isPaused = !(traceRow.data as { isOver: boolean }).isOver;
-    if (row.kind === 'newLeaderAccepted') role.isSynchronized = true;
+    if (row.kind === 'newLeaderAckSent') role.isSynchronized = true;
     if (row.kind === 'learnerRegistered' || row.kind === 'learnerDropped') {
       const key = `${row.node}>${row.data.learner}`;
       const change = row.kind === 'learnerRegistered' ? 1 : -1;
       this.connections.set(key, Math.max(0, (this.connections.get(key) ?? 0) + change));
     }
-    if (row.kind === 'leaderActive') role.isEstablished = true;
+    if (row.kind === 'leaderEstablished') role.isEstablished = true;
     if (row.kind === 'steppedDown' || row.kind === 'leaderLost') Object.assign(role, noRole);
     if (row.kind === 'stateChanged') Object.assign(role, { ...noRole, follows: row.data.leader });
   }

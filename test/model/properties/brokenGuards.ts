@@ -237,7 +237,7 @@ export const brokenGuards: readonly (readonly [Scenario, Mistakes])[] = [
     story({}, [begin, { at: '1s', kill: [1, 2] }]),
     {
       'leads alone': ['stepDown', LOOP, "!isOn(self.config, 'no-step-down')", 'false'],
-      'backs off without a limit': ['backOff', MAIN, 'self.config.maxNotificationInterval', '60_000'],
+      'backs off without a limit': ['backedOff', MAIN, 'self.config.maxNotificationInterval', '60_000'],
     },
   ],
   [

@@ -27,17 +27,17 @@ describe('cases', () => {
   it('a server without a quorum is owed neither a leader nor an answer', () => {
     expect(casesIn(storyOf({ at: '0s', start: 1 }, write))).toMatchObject({
       'a leader is established': 0,
-      'a write is answered': 0,
-      'a write reaches everybody': 0,
+      'a request is answered': 0,
+      'a write reaches every server': 0,
       'leadership uniqueness': 0,
-      'one backed leader': 0,
-      'honest tally': 0,
-      'order of votes': 0,
+      'one elected leader per round': 0,
+      'counted votes were cast': 0,
+      'vote order is consistent': 0,
       'quorum behind a decision': 0,
       'a leader counts itself': 0,
-      'new epoch is later': 0,
+      'a new epoch is higher': 0,
       'epochs never decrease': 0,
-      'no bad state': 0,
+      'no protocol violation': 0,
     });
   });
 
@@ -49,7 +49,7 @@ describe('cases', () => {
     expect(casesIn(storyOf(start))).toMatchObject({
       'leadership uniqueness': 1,
       'a leader is established': 1,
-      'honest tally': 3,
+      'counted votes were cast': 3,
       integrity: 0,
       agreement: 0,
       'total order': 0,
@@ -58,8 +58,8 @@ describe('cases', () => {
       contiguity: 0,
       'history consistency': 0,
       'log matching': 0,
-      'restart equals memory': 0,
-      'a write reaches everybody': 0,
+      'restart preserves acknowledged state': 0,
+      'a write reaches every server': 0,
     });
   });
 
@@ -69,7 +69,7 @@ describe('cases', () => {
       integrity: 3,
       agreement: 6,
       'log matching': 6,
-      'a write is answered': 2,
+      'a request is answered': 2,
       'leader completeness': 0,
       'nothing answered is lost': 0,
       'global primary order': 0,

@@ -116,7 +116,7 @@ export const directedElections: readonly Case[] = [
   },
   {
     variant: 'no-finalize-wait',
-    prevents: ['finalize wait renewed'],
+    prevents: ['last wait restarted'],
     servers: 5,
     steps: together(5),
     untilMs: 5_000,
@@ -130,7 +130,7 @@ export const directedElections: readonly Case[] = [
   },
   {
     variant: 'keep-every-connection',
-    prevents: ['challenge lost'],
+    prevents: ['connection left to the higher id'],
     servers: 5,
     steps: together(5),
     untilMs: 5_000,

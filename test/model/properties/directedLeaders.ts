@@ -25,9 +25,9 @@ export const directedLeaders: readonly Directed[] = [
   {
     // 1 and 2 promise epoch 1 to 3, which dies. The next leader proposes it again, to servers that have promised it.
     variant: 'ZOOKEEPER-1343',
-    reaches: ['elected in vain'],
+    reaches: ['elected but not established'],
     story: story(3, 0, [
-      when('epochAccepted', { by: 1 }, kill(3)),
+      when('ackEpochSent', { by: 1 }, kill(3)),
       after(0, kill(2)),
       after(100, { kind: 'disk', process: 2, disk: { kind: 'wipe' } }),
       after(0, starts(2)),

@@ -55,7 +55,7 @@ export const directedRecovery: readonly Directed[] = [
       atMs(3_500, starts(1)),
       atMs(3_500, starts(3)),
       when(
-        'delivered',
+        'applied',
         { by: 1, where: { zxid: makeZxid(1, 4) } },
         {
           kind: 'powerOff',
@@ -92,7 +92,7 @@ export const directedRecovery: readonly Directed[] = [
     story: story(3, 0, [
       atMs(1_000, parts([3], [1, 2])),
       atMs(1_010, writes(3)),
-      when('epochAccepted', { by: 1, where: { leader: 2 } }, slows(1, 1_500)),
+      when('ackEpochSent', { by: 1, where: { leader: 2 } }, slows(1, 1_500)),
       after(0, heal),
     ]),
   },
@@ -203,7 +203,11 @@ export const directedRecovery: readonly Directed[] = [
         where: { type: 'ack', zxid: makeZxid(1, 4) },
       }),
       atMs(2_001, writes(3)),
-      when('acked', { by: 2, where: { zxid: makeZxid(1, 4) }, laterMs: 5 }, { kind: 'restart', process: 2 }),
+      when(
+        'ackSent',
+        { by: 2, where: { zxid: makeZxid(1, 4) }, laterMs: 5 },
+        { kind: 'restart', process: 2 },
+      ),
       after(0, slows(2, 200)),
       when('truncated', { by: 2 }, { kind: 'release', name: 'ack' }),
       when(
@@ -229,7 +233,7 @@ export const directedRecovery: readonly Directed[] = [
   },
   {
     // As before, and 3 is killed before the sync of 1 has failed: 1 looks for a leader once its log writer has done what it could.
-    variant: 'ZOOKEEPER-4541',
+    variant: 'ZOOKEEPER-4882',
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, slows(1, 300)),
@@ -242,7 +246,7 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 1 is sent what it lacks, and its log writer is faster than the main thread, which has the ACK of NEWLEADER to send.
     variant: 'log-writer-first',
-    reaches: ['ACK of NEWLEADER mistaken'],
+    reaches: ['late NEWLEADER ACK not counted'],
     release: '3.8.0',
     story: lagging,
   },

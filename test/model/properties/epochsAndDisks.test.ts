@@ -67,7 +67,7 @@ describe('epochs never decrease', () => {
   });
 });
 
-describe('new epoch is later', () => {
+describe('a new epoch is higher', () => {
   it('finds an epoch that one who came has promised already', () => {
     const watch = new Watch(newEpochIsLater);
     expect([watch.tell(3, beginsToLead(1)), watch.tell(3, registers(1, 2))]).toEqual([null, null]);
@@ -126,7 +126,7 @@ describe.each([
   });
 });
 
-describe('acknowledged is synced', () => {
+describe('proposals are synced before their ACK', () => {
   it('finds an ACK of what is not on disk, and a leader that counts itself too soon', () => {
     const watch = new Watch(acknowledgedIsSynced).stores(1, a).stores(3, a);
     expect(watch.tell(1, acks(a))).toBeNull();
@@ -141,7 +141,7 @@ describe('acknowledged is synced', () => {
   });
 });
 
-describe('history before NEWLEADER', () => {
+describe('history is synced before the ACK of NEWLEADER', () => {
   const begun = (): Watch => {
     const watch = new Watch(historyBeforeNewLeader).has(3, a, b).isFollowing(1, 3, 2);
     expect(watch.tell(3, decides(1))).toBe(null);
@@ -169,11 +169,11 @@ describe('history before NEWLEADER', () => {
   });
 });
 
-describe('no bad state', () => {
+describe('no protocol violation', () => {
   it('finds each', () => {
     const property: PropertyRecord = noBadState;
     const bad = {
-      kind: 'badState',
+      kind: 'protocolViolation',
       class: 'commit',
       what: 'commitMismatch',
       peer: 3,

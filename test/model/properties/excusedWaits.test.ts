@@ -13,7 +13,7 @@ import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { faultRecords, faultVerbs } from '../../../scenarios/story/verbs/faults.ts';
 import { quickly } from '../../support/amount.ts';
 
-const ANSWERED = 'a write is answered';
+const ANSWERED = 'a request is answered';
 
 /** From 2 s on, leader 3 has the follower 4, and commits nothing. Server 1 never runs, 2 is killed, and 5 is no member. */
 const HUNG_LEADER = readStory(`
@@ -27,7 +27,7 @@ steps:
   - { at: 1s, write: { path: /a, value: 1, through: 3, client: 2, session: kept } }
   - { at: 2s, reconfig: { members: [3, 4], through: 3 } }
   - { after: appended by 2 with zxid 1.4, write: { path: /a, value: 2, through: 3, client: 2, session: kept } }
-  - { after: acked by 2 with zxid 1.4, kill: 2 }
+  - { after: ackSent by 2 with zxid 1.4, kill: 2 }
 until: 800s
 `).scenario;
 
@@ -128,7 +128,7 @@ describe('other hangs are reported', () => {
     ['observer-keeps-leader', 'a change ends', 3, 450],
     ['zookeeper-1699', 'a change ends', 3, 450],
     ['zookeeper-1366', 'a leader is established', 14, 120],
-    ['zookeeper-1732', 'a write reaches everybody', 9, 120],
+    ['zookeeper-1732', 'a write reaches every server', 9, 120],
   ] as const;
   it.each(hangs)('%s', (name, property, atS, untilS) => {
     const story = { ...(storyNamed(name) as Scenario), until: `${untilS}s` };
@@ -231,6 +231,6 @@ it('a write that a hung follower lacks has not reached every server', () => {
     '[{ at: 0s, start: all }, { at: 2s, hang: 2, thread: commit }, { at: 3s, write: { through: 3, path: /a, value: x } }]';
   const { scenario } = readStory(`zablab: 3\nensemble: { servers: 3 }\nsteps: ${steps}`);
   expect(runScenario(resolveScenario(scenario)).properties).toContainEqual(
-    expect.objectContaining({ name: 'a write reaches everybody', undecided: 'excused' }),
+    expect.objectContaining({ name: 'a write reaches every server', undecided: 'excused' }),
   );
 });

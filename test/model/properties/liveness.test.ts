@@ -25,7 +25,7 @@ describe('a leader is established', () => {
     watch.kernel(1, 'stateChanged');
     expect(watch.deadlineMs).toBe(5_000 + BOUND_MS);
     const fork = watch.fork();
-    established(watch).kernel(2, 'learnerActive');
+    established(watch).kernel(2, 'learnerReady');
     expect(watch.deadlineMs).toBe(Number.POSITIVE_INFINITY);
     expect(fork.deadlineMs).toBe(5_000 + BOUND_MS);
     watch.nowMs = 20_000;
@@ -39,7 +39,7 @@ describe('a leader is established', () => {
     watch.underWayUntilMs = 60_000;
     watch.kernel(0, 'fault', { kind: 'settle', processes: [1, 2, 3], apart: [] });
     expect(watch.deadlineMs).toBe(60_000 + BOUND_MS);
-    watch.kernel(1, 'recovered');
+    watch.kernel(1, 'diskLoaded');
     expect(watch.deadlineMs).toBe(60_000 + BOUND_MS);
   });
 
@@ -63,7 +63,7 @@ describe('a leader is established', () => {
   });
 });
 
-describe('a write is answered', () => {
+describe('a request is answered', () => {
   const asks = (watch: Watch, cxid: number, server = 3) =>
     watch.tell(2, { kind: 'clientAsks', server, cxid, operation: { type: 'set', path: '/a', value: 'v' } });
   const answers = (watch: Watch, cxid: number) =>
@@ -113,7 +113,7 @@ describe('a write is answered', () => {
   });
 });
 
-describe('a write reaches everybody', () => {
+describe('a write reaches every server', () => {
   const commits = (watch: Watch, zxid: number): Watch => {
     watch.tell(3, { kind: 'committed', zxid, record: { ...txn(1, 1), zxid }, voters: [3, 2] });
     return watch;

@@ -26,14 +26,14 @@ export const establishes = (epoch: number): ZabObservation => ({
   zxid: 0,
 });
 export const acceptsEpoch = (epoch: number): ZabObservation => ({
-  kind: 'epochAccepted',
+  kind: 'ackEpochSent',
   leader: 3,
   epoch,
   currentEpoch: 0,
   zxid: 0,
 });
 export const acceptsLeader = (epoch: number, leader = 3): ZabObservation => ({
-  kind: 'newLeaderAccepted',
+  kind: 'newLeaderAckSent',
   leader,
   epoch,
   zxid: 0,
@@ -43,7 +43,11 @@ export const appends = (record: LogRecord): ZabObservation => ({
   zxid: record.zxid,
   record,
 });
-export const acks = (record: LogRecord): ZabObservation => ({ kind: 'acked', leader: 3, zxid: record.zxid });
+export const acks = (record: LogRecord): ZabObservation => ({
+  kind: 'ackSent',
+  leader: 3,
+  zxid: record.zxid,
+});
 export const syncs = (record: LogRecord): ZabObservation => ({
   kind: 'logSynced',
   zxid: record.zxid,

@@ -1,7 +1,7 @@
 /** Mistakes that leave a request unanswered, or that carry out one which must be refused. */
 import { begin, type brokenGuards, story, write } from './brokenGuards.ts';
 
-const ANSWERED = 'a write is answered';
+const ANSWERED = 'a request is answered';
 
 const creates = (at: string, through: number, more = {}) => ({
   at,
@@ -77,7 +77,7 @@ export const owedReplies: typeof brokenGuards = [
     story({ servers: 4, observers: [4] }, [begin]),
     {
       'an observer does not store its epoch': [
-        'history before NEWLEADER',
+        'history is synced before the ACK of NEWLEADER',
         'protocol/synchronization/newLeader.ts',
         "isOn(self.config, 'forget-current-epoch')",
         "self.role.kind === 'observing'",

@@ -12,7 +12,7 @@ describe('random stories', () => {
     expect(outcomes.flatMap(({ broken, stopped }) => stopped ?? broken)).toEqual([]);
     const reached = new Set(outcomes.flatMap((one) => one.reached));
     const places = properties.filter(({ mood }) => mood === 'sometimes').map(({ name }) => name);
-    const rare = [...rarePlaces.map(({ place }) => place), 'ACK of NEWLEADER mistaken']; // Of 3.8.0: see the kill matrix.
+    const rare = [...rarePlaces.map(({ place }) => place), 'late NEWLEADER ACK not counted']; // Of 3.8.0: see the kill matrix.
     expect(
       quickly(places.length, places).filter((name) => !reached.has(name) && !rare.includes(name)),
     ).toEqual([]);

@@ -41,7 +41,7 @@ const damagedAtTrunc = (damage: readonly object[], event: string) =>
   story(disks('1.3', '1.2', '1.2'), [
     two,
     joins,
-    ...damage.map((of) => ({ after: 'epochAccepted by 1', flipByte: 1, of })),
+    ...damage.map((of) => ({ after: 'ackEpochSent by 1', flipByte: 1, of })),
     happens(event),
   ]);
 
@@ -58,7 +58,7 @@ export const rareGuards: typeof brokenGuards = [
     story(disks('1.3', '1.3', '1.3'), [
       two,
       { at: '100ms', flipByte: 3, of: { record: 2 } },
-      happens('leaderActive by 3'),
+      happens('leaderEstablished by 3'),
     ]),
     {
       '4bf30343: reads its log after each election': [
@@ -129,7 +129,7 @@ export const rareGuards: typeof brokenGuards = [
     readStory(readFileSync(new URL('../../search/lowerSnap.yaml', import.meta.url), 'utf8')).scenario,
     {
       '2f7726f4: keeps a record that an earlier snapshot has hidden': [
-        'restart equals memory',
+        'restart preserves acknowledged state',
         NEW_LEADER,
         'uncoversLog(self)',
         'false',
@@ -137,7 +137,7 @@ export const rareGuards: typeof brokenGuards = [
     },
   ],
   [
-    failsAtNewLeader('write', 'learnerActive by 1'),
+    failsAtNewLeader('write', 'learnerReady by 1'),
     { '5de691ab: exits if it cannot write its epoch': ['step', READ, 'isSnapshotStep(self, stage)', 'true'] },
   ],
   [
@@ -229,7 +229,7 @@ export const rareGuards: typeof brokenGuards = [
       write('1.3s'),
       { at: '1.5s', kill: 3 },
       { at: '1.5s', restart: [1, 2] },
-      happens('2nd learnerActive by 2'),
+      happens('2nd learnerReady by 2'),
     ]),
     {
       'forgets that its log lacks the DIFF in its first snapshot': [
@@ -249,7 +249,7 @@ export const rareGuards: typeof brokenGuards = [
         { at: '500ms', reconfig: { observers: [4], through: 1 } },
         { at: '1s', reconfig: { add: [3, 4], through: 1 } },
         { after: '12th configurationWritten by 1', powerOff: 1, for: '1ms' },
-        happens('2nd leaderActive'),
+        happens('2nd leaderEstablished'),
       ],
       { disk: { sync: '1ms' } },
     ),

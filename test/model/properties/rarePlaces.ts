@@ -16,7 +16,7 @@ const disk = (counter: number, acceptedEpoch = 1) => ({
 
 export const rarePlaces: readonly RarePlace[] = [
   {
-    place: 'elected in vain',
+    place: 'elected but not established',
     story: story(3, 0, [when('epochProposed', { by: 3 }, parts([3], [1, 2]))]),
   },
   {
@@ -32,7 +32,7 @@ export const rarePlaces: readonly RarePlace[] = [
   },
   {
     // 2 is so slow that 1, with more than 3, comes in time to be asked.
-    place: 'learner ahead',
+    place: 'server ahead of its leader',
     story: story(
       3,
       0,

@@ -151,7 +151,7 @@ describe('history consistency', () => {
   });
 });
 
-describe('restart equals memory', () => {
+describe('restart preserves acknowledged state', () => {
   /** a and b are committed; 1 has both on disk and has acknowledged them. */
   const begun = (): Watch => {
     const watch = new Watch(restartEqualsMemory);

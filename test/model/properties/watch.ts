@@ -224,7 +224,7 @@ export class Watch {
     const { history } = this.server(id).database.tree;
     const zxid = history.last()?.zxid ?? 0;
     return this.tell(id, {
-      kind: 'leaderActive',
+      kind: 'leaderEstablished',
       epoch,
       voters: [],
       zxid,
@@ -237,7 +237,7 @@ export class Watch {
   serves(id: number, leader = 3, epoch = 1): Verdict {
     this.isFollowing(id, leader, epoch);
     const historyLength = this.server(id).database.tree.history.length;
-    return this.tell(id, { kind: 'learnerActive', leader, epoch, historyLength });
+    return this.tell(id, { kind: 'learnerReady', leader, epoch, historyLength });
   }
 
   proposes(id: number, record: LogRecord, epoch = Math.floor(record.zxid / 2 ** 32)): Verdict {
@@ -253,13 +253,13 @@ export class Watch {
     const at = database.tree.history.length;
     const lastProcessedZxid = Math.max(database.lastProcessedZxid, record.zxid);
     this.server(id).database = { ...database, tree: applyToTree(database.tree, record), lastProcessedZxid };
-    return this.tell(id, { kind: 'delivered', zxid: record.zxid, record, at });
+    return this.tell(id, { kind: 'applied', zxid: record.zxid, record, at });
   }
 
   recovers(id: number, acceptedEpoch = 0, currentEpoch = 0): Verdict {
     const { tree, lastProcessedZxid: zxid } = this.server(id).database;
     return this.tell(id, {
-      kind: 'recovered',
+      kind: 'diskLoaded',
       release: '3.9.5',
       snapshot: this.server(id).snapshots[0]?.zxid ?? null,
       replayed: 0,

@@ -99,8 +99,8 @@ describe('jute.maxbuffer', () => {
         .sort(),
     ).toEqual(['log 3', 'log 3', 'proposal 1', 'proposal 2']);
     expect(of('limitExceeded')[0]).toMatchObject({ size, max: 1_000 + 1_024 });
-    expect(of('bootRefused')).toMatchObject([{ node: 3, reason: 'recordTooLarge' }]);
-    expect(of('leaderActive').map(({ node }) => node)).toEqual([3, 2]);
+    expect(of('startRefused')).toMatchObject([{ node: 3, reason: 'recordTooLarge' }]);
+    expect(of('leaderEstablished').map(({ node }) => node)).toEqual([3, 2]);
   });
 
   it('does not do that in 3.5, where the transaction lists no paths', () => {

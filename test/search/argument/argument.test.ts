@@ -142,7 +142,7 @@ it('a commit counts only the servers that have sent an ACK', () => {
   const { node, data } = given(past.all('committed')[0]);
   const commitIn = () => commitOf(past, termsOf(past), data.record);
   expect(commitIn()).toMatchObject({ counted: data.voters, silent: [] });
-  (past.all('acked') as unknown[]).length = 0;
+  (past.all('ackSent') as unknown[]).length = 0;
   expect(commitIn()).toMatchObject({ silent: data.voters.filter((id) => id !== node) });
 });
 

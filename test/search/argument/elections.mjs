@@ -5,7 +5,7 @@ export function electionChecks(rows) {
   const { of, at, some, sync } = questionsOn(rows);
   /** The election that the statements are about. */
   let won;
-  const ownVote = (id) => of(id, (row) => row.kind === 'roundStart' && row.i < won.i).at(-1).data.vote;
+  const ownVote = (id) => of(id, (row) => row.kind === 'roundStarted' && row.i < won.i).at(-1).data.vote;
   return {
     '<S> won the election at <T> with (?:its own vote alone|the votes of <IDS>)': (id, time, ids) => {
       [won] = at(id, time, is('stateChanged', { to: 'LEADING' }));
@@ -41,7 +41,7 @@ export function electionChecks(rows) {
       ),
     '<Z> is not a transaction: it marks the start of epoch <S>': (zxid, epoch) => zxid === epoch * 2 ** 32,
     '<W> changes no znode, but counts like a write': (zxid) =>
-      rows.some((row) => is('delivered', { zxid })(row) && row.data.record.txn.type !== 'set'),
+      rows.some((row) => is('applied', { zxid })(row) && row.data.record.txn.type !== 'set'),
     '<S> got an empty DIFF from leader <S> at <T>, which left it at <Z>': (id, leader, time, zxid) =>
       sync(leader, 'a DIFF', time, zxid, id).some(({ data }) => data.committed === 0),
   };

@@ -110,7 +110,7 @@ const DEEDS = {
   'its power failed': () => is('powerOff'),
   'it was killed': () => is('kill'),
   'it exited': () => is('exit'),
-  'it (?:first started|restarted)': () => is('recovered'),
+  'it (?:first started|restarted)': () => is('diskLoaded'),
   'leader <S> made it truncate its log to <Z>': (_, zxid) => is('truncated', { zxid }),
   'it received a snapshot from leader <S>': () => is('databaseReplaced', { mode: 'SNAP' }),
   'it reloaded its data after a TRUNC from leader <S>': () => is('databaseReplaced', { mode: 'TRUNC' }),
@@ -121,14 +121,14 @@ const DEEDS = {
   'it saw a list of voters in .*': () => is('configurationSeen'),
   'its role ended, and it applied the rest of its log': () => is('fastForwarded'),
   'its role ended': () => (row) => ['leaderLost', 'steppedDown'].includes(row.kind),
-  'it was established as leader of epoch <S>': (epoch) => is('leaderActive', { epoch }),
+  'it was established as leader of epoch <S>': (epoch) => is('leaderEstablished', { epoch }),
   'it began epoch <S> as leader': (epoch) => is('epochEstablished', { epoch }),
   'it proposed epoch <S>': (epoch) => is('epochProposed', { epoch }),
-  'it applied <Z>': (zxid) => is('delivered', { zxid }),
+  'it applied <Z>': (zxid) => is('applied', { zxid }),
   'it logged <Z>': (zxid) => is('appended', { zxid }),
   'it wrote snapshot <Z>': (zxid) => is('snapshotTaken', { zxid }),
-  'it accepted <S> as its leader': (leader) => is('newLeaderAccepted', { leader }),
-  'it promised epoch <S> to <S>': (epoch, leader) => is('epochAccepted', { epoch, leader }),
+  'it accepted <S> as its leader': (leader) => is('newLeaderAckSent', { leader }),
+  'it promised epoch <S> to <S>': (epoch, leader) => is('ackEpochSent', { epoch, leader }),
   'it received (\\w+) from <S>': (type, peer) => (row) =>
     row.kind === 'deliver' && row.peer === peer && row.data.type.toUpperCase() === type,
 };
@@ -160,7 +160,7 @@ export function questionsOn(rows) {
         at(id, time, is('syncDecided')).filter(({ i }) =>
           idsOf(String(ids)).every(
             (one) =>
-              one === id || of(one, is('epochAccepted', { epoch, leader: id })).some((row) => row.i < i),
+              one === id || of(one, is('ackEpochSent', { epoch, leader: id })).some((row) => row.i < i),
           ),
         ),
       );
@@ -170,14 +170,14 @@ export function questionsOn(rows) {
       time,
       (row) =>
         is('committed', { zxid })(row) ||
-        (row.kind === 'leaderActive' && row.after[id].tree().includes(zxid)),
+        (row.kind === 'leaderEstablished' && row.after[id].tree().includes(zxid)),
     ).filter(hasVoters(ids));
   const isCommitted = (zxid, until = Infinity) =>
     rows.some(
       (row) =>
         row.i < until &&
         (is('committed', { zxid })(row) ||
-          (row.kind === 'leaderActive' && row.after[row.node].tree().includes(zxid))),
+          (row.kind === 'leaderEstablished' && row.after[row.node].tree().includes(zxid))),
     );
   const promise = (id, epoch, time, to) =>
     at(
@@ -185,7 +185,7 @@ export function questionsOn(rows) {
       time,
       (row) =>
         is('epochProposed', { epoch })(row) ||
-        is('epochAccepted', { epoch, ...(typeof to === 'number' && { leader: to }) })(row),
+        is('ackEpochSent', { epoch, ...(typeof to === 'number' && { leader: to }) })(row),
     );
   const sync = (leader, packet, time, peerZxid, learner) =>
     at(
@@ -204,16 +204,16 @@ export function questionsOn(rows) {
           at(
             id,
             time,
-            (row) => is('acked', { zxid })(row) || is('ackCounted', { zxid, learner: id })(row),
+            (row) => is('ackSent', { zxid })(row) || is('ackCounted', { zxid, learner: id })(row),
           ).map((row) => [row, id]),
         '<S> acknowledged the history of leader <S> at <T>': (id, leader, time) =>
-          at(id, time, is('newLeaderAccepted', { leader })).map((row) => [row, id]),
+          at(id, time, is('newLeaderAckSent', { leader })).map((row) => [row, id]),
         '<S> committed <Z> at <T>': (id, zxid, time) =>
-          at(id, time, is('delivered', { zxid })).map((row) => [row, id]),
+          at(id, time, is('applied', { zxid })).map((row) => [row, id]),
         'leader <S> relied on (?:its own ACK|the ACK of <S>) at <T>': (leader, who, time) => {
           const id = who ?? leader;
           const counts = (row) =>
-            row.kind === 'delivered' || (row.data?.voters ?? row.data?.acks)?.includes(id);
+            row.kind === 'applied' || (row.data?.voters ?? row.data?.acks)?.includes(id);
           return at(leader, time, counts).map((row) => [row, id]);
         },
       },
@@ -223,7 +223,7 @@ export function questionsOn(rows) {
     of(
       id,
       (row) =>
-        ['leaderStarts', 'epochAccepted'].includes(row.kind) &&
+        ['leaderStarts', 'ackEpochSent'].includes(row.kind) &&
         row.data.zxid === zxid &&
         row.after[id].currentEpoch === epoch,
     ).length > 0;
@@ -241,7 +241,7 @@ export function questionsOn(rows) {
           some(
             id,
             time,
-            did === 'logged' ? is('appended') : is('delivered', { zxid }),
+            did === 'logged' ? is('appended') : is('applied', { zxid }),
             (row, after) => gain(zxid)(after) && holds(zxid, row),
           ),
       },

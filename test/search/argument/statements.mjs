@@ -28,7 +28,7 @@ function checksOn(rows) {
   } = questionsOn(rows);
   return {
     'Standalone server <S> committed <W> at <T>': (id, zxid, time) =>
-      some(id, time, is('delivered', { zxid }), (_, after) => after.config.isStandalone),
+      some(id, time, is('applied', { zxid }), (_, after) => after.config.isStandalone),
     'Leader <S> committed (?:its history, which has )?<W>,? at <T> with the ACKs? of <IDS><WEIGHT>': (
       id,
       zxid,
@@ -50,7 +50,7 @@ function checksOn(rows) {
           isList(data.acks, ids) && isList(data.active.quorum.voters, set) && after.all().includes(zxid),
       ),
     '<S> started standalone at <T>': (id, time) =>
-      some(id, time, is('recovered'), (_, after) => after.config.isStandalone),
+      some(id, time, is('diskLoaded'), (_, after) => after.config.isStandalone),
     '<S> began epoch <S> at <T> with the promises? of <IDS><WEIGHT>(?:; <IDS> (?:is|are) in both quorums)?': (
       id,
       epoch,
@@ -63,7 +63,7 @@ function checksOn(rows) {
     '<S> (?:serves clients alone|runs standalone, and asks no other server)': (id) =>
       ever(id, ({ config }) => config?.isStandalone),
     '<S> leads epoch <S> (?:alone|with <IDS>)': (id, epoch, ids = id) =>
-      of(id, is('leaderActive', { epoch })).length > 0 &&
+      of(id, is('leaderEstablished', { epoch })).length > 0 &&
       idsOf(String(ids)).every((one) => of(one, is('stateChanged', { leader: id })).length > 0),
     '<S> had <Z> on disk': (id, zxid) => ever(id, (state) => state.durable().includes(zxid)),
     '<S> still had <Z> when it promised epoch <S> at <T>': (id, zxid, epoch, time) =>
@@ -76,7 +76,7 @@ function checksOn(rows) {
       stands(a, e, z) &&
       stands(b, f, y) &&
       isOlder(f, y, e, z) &&
-      of(a, is('epochAccepted', { leader: b, zxid: z })).length > 0,
+      of(a, is('ackEpochSent', { leader: b, zxid: z })).length > 0,
     '<S> and <S> have applied the same transactions': (a, b) =>
       rows.some(
         ({ after }) => after[a].tree().length > 0 && String(after[a].tree()) === String(after[b].tree()),
@@ -94,7 +94,7 @@ function checksOn(rows) {
           !isCommitted(zxid, row.i),
       ),
     '<S> applied <W> at <T>, before any leader had committed it': (id, zxid, time) =>
-      some(id, time, is('delivered', { zxid }), ({ i }) => !isCommitted(zxid, i)),
+      some(id, time, is('applied', { zxid }), ({ i }) => !isCommitted(zxid, i)),
     '<S> activated the voters <SET> at <T>, before any leader had committed the reconfig <Z>': (
       id,
       set,
@@ -173,7 +173,7 @@ function checksOn(rows) {
     ) => zxid < had && some(id, time, is('leaderStarts', { zxid }), (_, after) => after.all().includes(had)),
     '<S> reported zxid <Z> to <S> at <T>, although it had <Z>': (id, zxid, leader, time, had) =>
       zxid < had &&
-      some(id, time, is('epochAccepted', { leader, zxid }), (_, after) => after.all().includes(had)),
+      some(id, time, is('ackEpochSent', { leader, zxid }), (_, after) => after.all().includes(had)),
     '<S> reported epoch <S> to <S> at <T>, although it had acknowledged the leader of epoch <S>': (
       id,
       currentEpoch,
@@ -182,9 +182,11 @@ function checksOn(rows) {
       epoch,
     ) =>
       currentEpoch < epoch &&
-      some(id, time, is('epochAccepted', { leader, currentEpoch })) &&
-      of(id, (row) => ['newLeaderAccepted', 'leaderActive'].includes(row.kind) && row.data.epoch === epoch)
-        .length > 0,
+      some(id, time, is('ackEpochSent', { leader, currentEpoch })) &&
+      of(
+        id,
+        (row) => ['newLeaderAckSent', 'leaderEstablished'].includes(row.kind) && row.data.epoch === epoch,
+      ).length > 0,
     '<S> stored epoch <S> without <Z> on its disk <WHEN>': (id, epoch, zxid, text) =>
       when(id, text, (after) => after.cells.currentEpoch === epoch && !after.durable().includes(zxid)),
     '<S> skipped <Z> <WHEN>': (id, zxid, text) =>
@@ -229,7 +231,7 @@ function checksOn(rows) {
       zxid,
     ) =>
       sync(leader, packet, time, said, id).some(({ i }) =>
-        gain(zxid)(of(id, (row) => row.i > i && row.kind === 'newLeaderAccepted')[0].after[id]),
+        gain(zxid)(of(id, (row) => row.i > i && row.kind === 'newLeaderAckSent')[0].after[id]),
       ),
     '(/.*) on <S> is not what its transactions give': (_, id) => ever(id, (state) => state.tree().length > 0),
     '(/.*) went wrong on <S> <WHEN>': (_, id, text) =>
@@ -240,7 +242,7 @@ function checksOn(rows) {
         id,
         text,
         (after, before, { kind }) =>
-          kind === 'recovered' ||
+          kind === 'diskLoaded' ||
           JSON.stringify(after.config.quorum) !== JSON.stringify(before.config.quorum),
       ),
     '<S> (?:deleted zoo.cfg.dynamic.next at <T>, and )?forgot the pending voters <SET> <WHEN>': (
@@ -282,7 +284,7 @@ function checksOn(rows) {
       id,
       snapshot,
       replayed,
-    ) => some(id, time, is('recovered', { snapshot: snapshot ?? null, replayed })),
+    ) => some(id, time, is('diskLoaded', { snapshot: snapshot ?? null, replayed })),
     '<S> (.*), and never had it on disk': (id, text) =>
       got(
         id,
@@ -315,7 +317,7 @@ function checksOn(rows) {
     'The log of <S> had <Z>, but \\d+ did not apply it': (id, zxid) =>
       ever(id, (state) => state.isUp && state.log().includes(zxid) && !state.tree().includes(zxid)),
     '<Z> stayed in the log of <S>': (zxid, id) =>
-      of(id, is('newLeaderAccepted')).some(({ after }) => after[id].log().includes(zxid)),
+      of(id, is('newLeaderAckSent')).some(({ after }) => after[id].log().includes(zxid)),
     '<Z> stayed in the snapshot that <S> had written at <T>': (zxid, id, time) =>
       some(id, time, is('snapshotTaken'), (_, after) => after.tree().includes(zxid)),
     '<S> dropped <Z> from its data, but not from its log, <WHEN>': (id, zxid, text) =>

@@ -59,7 +59,7 @@ describe('a lost write is explained', () => {
 
 describe('a split brain is explained', () => {
   it('by the partition, and by the votes that a variant accepts as a quorum', () => {
-    const chain = sentences(explained(brokenBy('half-is-a-quorum', 'one backed leader')));
+    const chain = sentences(explained(brokenBy('half-is-a-quorum', 'one elected leader per round')));
     expect(chain).toEqual([
       'The network is partitioned: 1 and 2 | 3 and 4',
       expect.stringMatching(/^2 counts the votes cast for itself: 1 and 2 \(2 of 4; 3 needed\)/) as string,
@@ -72,7 +72,7 @@ describe('a split brain is explained', () => {
 
 describe('a run without a fault is explained', () => {
   it('by a start', () => {
-    const chain = sentences(explained(brokenBy('ack-overtakes-newleader', 'no bad state')));
+    const chain = sentences(explained(brokenBy('ack-overtakes-newleader', 'no protocol violation')));
     expect(chain[0]).toMatch(/^1 starts: /);
     expect(chain.at(-2)).toBe('1 acknowledges to 2 that it has 1.8 on disk');
     expect(chain.at(-1)).toMatch(/^2 expects 1's ACK of NEWLEADER .*but reads an ACK of 1\.8/);

@@ -63,5 +63,5 @@ it('shows one turn of retries, which the narration reports only once', () => {
 it('shows no loop where nothing repeats', async () => {
   const story = join(repository, 'scenarios/stories/fixedBugs/zookeeper-2247.yaml');
   const { out } = await zablab(['explain', story, '--json']);
-  expect(JSON.parse(out)).toMatchObject({ violated: 'a write is answered', loop: null });
+  expect(JSON.parse(out)).toMatchObject({ violated: 'a request is answered', loop: null });
 });

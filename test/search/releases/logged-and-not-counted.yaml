@@ -5,7 +5,7 @@ network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [2, 3] }
-  - { after: leaderActive, kill: 3 }
-  - { after: leaderActive, start: 1 }
+  - { after: leaderEstablished, kill: 3 }
+  - { after: leaderEstablished, start: 1 }
 until: 20s
 breaks: [ leader completeness ]

@@ -13,4 +13,4 @@ decisions:
   - "queue 3 toLearner→1 #19: 2ms"
 until: 5.5s
 breaks:
-  - history before NEWLEADER
+  - history is synced before the ACK of NEWLEADER

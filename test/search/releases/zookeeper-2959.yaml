@@ -6,7 +6,7 @@ disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }
   - { at: 2.93s, pause: 2, for: 4s }
-  - { after: leaderActive, wait: 1s, pause: 3, for: 1.5s }
+  - { after: leaderEstablished, wait: 1s, pause: 3, for: 1.5s }
 until: 7.5s
 breaks:
   - leadership uniqueness

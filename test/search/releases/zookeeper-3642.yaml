@@ -11,4 +11,4 @@ steps:
   - { at: 6s, write: { through: 2, path: /x, value: "1" } }
 until: 6.5s
 breaks:
-  - restart equals memory
+  - restart preserves acknowledged state

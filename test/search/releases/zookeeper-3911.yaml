@@ -6,8 +6,8 @@ disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { through: 3, path: /x, value: "1" } }
-  - { after: delivered, restart: 2 }
-  - { after: 2nd newLeaderAcked by 3, kill: 3 }
+  - { after: applied, restart: 2 }
+  - { after: 2nd newLeaderAckReceived by 3, kill: 3 }
 until: 4.5s
 breaks:
   - leader completeness

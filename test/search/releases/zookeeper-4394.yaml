@@ -10,4 +10,4 @@ steps:
   - { at: 0s, write: { through: 2, path: /x, value: "1" } }
 until: 1.5s
 breaks:
-  - no bad state
+  - no protocol violation

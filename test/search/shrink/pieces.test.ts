@@ -32,7 +32,7 @@ it('steps with their own times happen at the same times as steps that follow oth
     thenAfter('2s', { start: 3 }),
     { every: '300ms', times: 3, write: { path: '/a', value: 'v', through: 1 } },
     thenAfter('5s', { pause: 2, for: '1s' }),
-    { after: 'leaderActive with epoch 2', kill: 1 },
+    { after: 'leaderEstablished with epoch 2', kill: 1 },
     thenAfter('100ms', { start: [1], apart: '10ms' }),
     thenAfter('1s', { kill: 2 }),
   ]);
@@ -104,7 +104,7 @@ it('an observed run has the time of each step, and the servers that its words me
     story(
       [
         { at: '1s', kill: 'leader' },
-        { after: 'leaderActive with epoch 2', pause: 'leader' },
+        { after: 'leaderEstablished with epoch 2', pause: 'leader' },
         { at: '30s', kill: 1 },
       ],
       {
@@ -172,7 +172,7 @@ it.each(Object.entries(lighter))('of two %s the simpler one has the lower comple
 it('an additional step outweighs any change within one', () => {
   const much = story([
     {
-      after: '37th delivered by 2 with zxid 1.4',
+      after: '37th applied by 2 with zxid 1.4',
       wait: '13.274ms',
       flap: [1, 2],
       down: '17ms',

@@ -155,7 +155,7 @@ export class Operator {
   }
 
   private note({ kind, process, data }: SeenObservation): void {
-    if (kind === 'bootRefused') {
+    if (kind === 'startRefused') {
       const { reason } = data as { readonly reason: string };
       this.exits.set(process, {
         reason: reason === 'notAMember' ? `My id ${process} not in the peer list` : reason,

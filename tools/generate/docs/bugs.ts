@@ -7,10 +7,11 @@ import type { DescribedBug } from '../../../model/bugs/record.ts';
 import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
 import { fixText, historyText, issueText } from '../../../scenarios/text/bugs.ts';
 import { list } from '../../../scenarios/text/format.ts';
+import { oldNames } from '../../../scenarios/story/oldNames.ts';
 import { table } from './markdown.ts';
 
-function releasesOf(name: string, { isOpen, history, renamedTo }: DescribedBug): string {
-  const isReal = renamedTo === undefined && (isOpen === true || history !== undefined);
+function releasesOf(name: string, { isOpen, history }: DescribedBug): string {
+  const isReal = isOpen === true || history !== undefined;
   if (!isReal) return '';
   // The text above the open bugs says that they are not fixed.
   const fix = issueText([name], 'en') ?? fixText([name], 'en') ?? '';
@@ -48,13 +49,12 @@ const realBugs = (entries: readonly Entry[], usual = 'the newest'): string =>
   );
 
 const injectable: readonly Entry[] = Object.entries(variantRecords);
-const current = injectable.filter(([, { renamedTo }]) => renamedTo === undefined);
-const open = current.filter(([, { isOpen }]) => isOpen === true);
-const fixed = current.filter((entry) => !open.includes(entry) && releasesOf(...entry) !== '');
-const invented = current.filter((entry) => releasesOf(...entry) === '');
+const open = injectable.filter(([, { isOpen }]) => isOpen === true);
+const fixed = injectable.filter((entry) => !open.includes(entry) && releasesOf(...entry) !== '');
+const invented = injectable.filter((entry) => releasesOf(...entry) === '');
 
-const aliases = injectable.flatMap(([name, { renamedTo }]) =>
-  renamedTo === undefined ? [] : `In a story's \`variants\`, ${name} is an alias of ${renamedTo}.`,
+const aliases = [...oldNames.bugs].map(
+  ([old, name]) => `In a story's \`variants\`, ${old} is read as ${name}.`,
 );
 
 const ruleRows = Object.entries(ofRules).map(([name, record]) => [

@@ -1,5 +1,6 @@
 /** `docs/reference/events.md`: what a story can wait for, and what it can hold back. */
 import type { EventRecord, FieldType } from '../../../model/server/field.ts';
+import { oldNames } from '../../../scenarios/story/oldNames.ts';
 import { eventGroups, messageRecords } from '../../../scenarios/story/words/eventRecords.ts';
 import { table, wrap } from './markdown.ts';
 
@@ -50,15 +51,15 @@ const common = new Map(
 );
 
 function section([name, record]: readonly [string, EventRecord]): string {
-  const { description, fields, plainName, seenBy } = record;
+  const { description, fields, seenBy } = record;
   const own = askedOf(record).filter(([key, text]) => common.get(key) !== text);
   const shared = askedOf(record).flatMap(([key, text]) => (common.get(key) === text ? key : []));
   const others = Object.entries(fields).flatMap(([key, field]) =>
     'type' in field ? [] : `\`${key}${field.isOptional ? '?' : ''}\``,
   );
   const paragraphs = [
-    `### ${plainName ?? name}`,
-    wrap(description + (seenBy ? ABOUT_BY[seenBy] : '') + (plainName ? ` Its alias is \`${name}\`.` : '')),
+    `### ${name}`,
+    wrap(description + (seenBy ? ABOUT_BY[seenBy] : '')),
     [
       ...(shared.length === 0 ? [] : [`- [common](#common-fields): ${shared.join(', ')}`]),
       ...own.map(([key, text]) => wrap(`- ${key}: ${text}`, '  ')),
@@ -144,7 +145,9 @@ these events, a server has the members that the story's ensemble lists.
 
 A configuration in a trace has the fields \`version\`, \`servers\` (each with its id, role and addresses), \`quorum\` (with \`voters\`) and \`observers\`.
 
-## Aliases
+## Older names
 
-Some events have a second name. A story may use either name. Traces, capsules and other files that zablab writes use the alias.
+Stories and other files may have these older names. Claims, traces and all output use only the current ones.
+
+${table(['older name', 'event'], [...oldNames.events])}
 `;

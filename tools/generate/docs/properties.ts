@@ -1,18 +1,15 @@
 /** `docs/reference/properties.md`: what each property says. */
-import { propertyCatalogue, propertyTitle } from '../../../model/index.ts';
+import { propertyCatalogue } from '../../../model/index.ts';
+import { oldNames } from '../../../scenarios/story/oldNames.ts';
 import type { Mood } from '../../../sim/index.ts';
 import { table } from './markdown.ts';
 
 const rows = (mood: Mood): readonly (readonly string[])[] =>
   Object.entries(propertyCatalogue)
     .filter(([, property]) => property.mood === mood)
-    .map(([name, { sentence }]) => [propertyTitle(name), sentence]);
+    .map(([name, { sentence }]) => [name, sentence]);
 
 const head = ['property', 'what must hold'];
-
-const aliases = Object.keys(propertyCatalogue)
-  .map((name) => [propertyTitle(name), name])
-  .filter(([title, name]) => title !== name);
 
 export const propertiesPage = `# Properties
 
@@ -66,10 +63,9 @@ violation. A story can require that its run reaches a goal, as in \`expect: [{ r
 
 ${table(['coverage goal', 'reached when'], rows('sometimes'))}
 
-## Aliases
+## Older names
 
-Some properties and coverage goals have a second name. A story may use either name. Capsules, links and the output of \`--json\` use the alias,
-which never changes.
+Stories and other files may have these older names. Options, programs and all output use only the current ones.
 
-${table(['property or coverage goal', 'alias in files and JSON'], aliases)}
+${table(['older name', 'property or coverage goal'], [...oldNames.properties])}
 `;

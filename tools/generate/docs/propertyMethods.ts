@@ -1,5 +1,4 @@
 /** `docs/internals/properties.md`: how the properties are checked. */
-import { propertyTitle } from '../../../model/index.ts';
 import type { PropertyName } from '../../../model/properties/catalogue.ts';
 import { table } from './markdown.ts';
 
@@ -54,7 +53,7 @@ const promises: readonly Promised[] = [
   [
     "Sequential consistency: a client's writes take effect in its order",
     ['writes keep their client order'],
-    ['a write is answered'],
+    ['a request is answered'],
   ],
   ['Atomicity: a write takes effect completely or not at all', [REPLIES], [REPLIES]],
   [
@@ -70,11 +69,11 @@ const promises: readonly Promised[] = [
   [
     'Timeliness: each server catches up within a bound, and `sync` waits for it',
     ['answers are current'],
-    ['a write reaches everybody'],
+    ['a write reaches every server'],
   ],
 ];
 
-const titles = (names: readonly PropertyName[]): string => names.map(propertyTitle).join('; ');
+const titles = (names: readonly PropertyName[]): string => names.join('; ');
 
 const promiseRows = promises.map(([promise, forbids, demands]) => [
   promise,

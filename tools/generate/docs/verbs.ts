@@ -1,6 +1,5 @@
 /** `docs/reference/verbs.md`, from the records of the verbs. */
 import { readIntervention } from '../../../scenarios/story/intervention/readIntervention.ts';
-import { propertyTitle } from '../../../model/index.ts';
 import { writeYaml } from '../../../scenarios/story/syntax/yaml/writeYaml.ts';
 import { verbNames, verbRecords } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
@@ -78,7 +77,7 @@ const violations = [
   ),
 ].map((properties) => {
   const names = verbNames.filter((name) => verbRecords[name].violates?.properties === properties);
-  return `The verbs ${names.map(code).join(', ')} can cause violations of these properties: ${properties.map(propertyTitle).join('; ')}.`;
+  return `The verbs ${names.map(code).join(', ')} can cause violations of these properties: ${properties.join('; ')}.`;
 });
 
 export const verbsPage = `# Verbs

@@ -18,7 +18,7 @@ import { releases } from '../../../model/index.ts';
 
 const violatesNothing = (name: string): boolean =>
   Object.entries(variantRecords).some(
-    ([own, record]) => own === name && (record.harmless ?? record.never ?? record.renamedTo) !== undefined,
+    ([own, record]) => own === name && (record.harmless ?? record.never) !== undefined,
   );
 
 /** In the model this bug does no harm. Its fix is what allows `child-lost-in-replay`. */

@@ -14,7 +14,7 @@ import type { Exhibit } from './exhibit.ts';
 /** Of stories that violate no property; the others of them keep servers from serving. */
 const HARMS: Readonly<Record<string, DamageKind>> = { 'zookeeper-2872': 'lost' };
 
-const SPLIT_BRAIN = [ruleAgainst['split-brain'], 'one backed leader'];
+const SPLIT_BRAIN = [ruleAgainst['split-brain'], 'one elected leader per round'];
 
 function exhibitFor(story: Story): Exhibit {
   const { name, title } = story;

@@ -19,7 +19,7 @@ const diff = {
       ],
     },
     {
-      at: { line: 'learnerActive', by: 1 },
+      at: { line: 'learnerReady', by: 1 },
       headline: 'DIFF: only what is missing',
       says: '#1 is at 1.5 now, with the same log as the others.',
       scene: ['1,2,3: 1.5', '1: missed2=2 committed'],
@@ -33,7 +33,7 @@ const snap = {
   layers: ['epochs', 'logs'],
   steps: [
     {
-      at: { line: 'leaderActive', by: 3 },
+      at: { line: 'leaderEstablished', by: 3 },
       headline: 'Server 1 was down for a long time',
       says: '#1 is at 1.3. The leader is at 1.700, and keeps only the last 500 writes in memory.',
       scene: ['1: 1.3', '3: 1.700', '3 leads'],
@@ -44,7 +44,7 @@ const snap = {
       ],
     },
     {
-      at: { line: 'learnerActive', by: 1 },
+      at: { line: 'learnerReady', by: 1 },
       headline: 'SNAP: all data',
       says: '#1 has replaced its data with the snapshot, and is at 1.700.',
       scene: ['1,2,3: 1.700', '1 follows 3'],
@@ -69,7 +69,7 @@ const trunc = {
       ],
     },
     {
-      at: { line: 'learnerActive', by: 1 },
+      at: { line: 'learnerReady', by: 1 },
       headline: 'TRUNC: a write is taken back',
       says: '"second=2" is struck out on #1. It was never confirmed, so no client relies on it.',
       scene: ['1: second=2 truncated', '4 leads'],

@@ -18,7 +18,7 @@ const late = {
       ],
     },
     {
-      at: { line: 'leaderActive', by: 4 },
+      at: { line: 'leaderEstablished', by: 4 },
       headline: 'Server 4 leads',
       says: 'With equal data the largest id wins. The wait gives servers that start together the same chance.',
       scene: ['4 leads', '5 has not started'],
@@ -50,7 +50,7 @@ const established = {
       press: 'What do 1 and 2 do?',
     },
     {
-      at: { line: 'leaderActive', by: 2 },
+      at: { line: 'leaderEstablished', by: 2 },
       headline: 'Server 2 leads',
       says: 'Its crown is solid: a quorum has its data, so it serves clients.',
       scene: ['2 leads', '1 follows 2'],

@@ -29,7 +29,7 @@ const pause = {
       ],
     },
     {
-      at: { line: 'learnerActive', by: 3 },
+      at: { line: 'learnerReady', by: 3 },
       headline: 'One leader again',
       says: '#3 follows #2, and has got "b=2" from it.',
       scene: ['3 follows 2', '3: b=2 committed'],
@@ -65,7 +65,7 @@ const oneWay = {
       ],
     },
     {
-      at: { line: 'learnerActive', by: 1 },
+      at: { line: 'learnerReady', by: 1 },
       headline: 'Server 1 follows again',
       says: 'Now #1 has "x=1", too.',
       scene: ['1 follows 3', '1: x=1 committed'],

@@ -7,7 +7,7 @@ const four = {
   layers: ['votes'],
   steps: [
     {
-      at: { line: 'leaderActive', by: 4 },
+      at: { line: 'leaderEstablished', by: 4 },
       headline: 'Four servers',
       says: 'Three servers survive the loss of one. Here are four, and more than half of four is three.',
       scene: ['4 leads', '1,2,3,4 runs'],
@@ -19,7 +19,7 @@ const four = {
       ],
     },
     {
-      at: { line: 'leaderActive', by: 3 },
+      at: { line: 'leaderEstablished', by: 3 },
       headline: 'One has failed',
       says: 'Three are still a quorum, and #3 leads.',
       scene: ['3 leads', '4 is down'],

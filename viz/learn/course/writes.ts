@@ -18,7 +18,7 @@ const noAnswer = {
       ],
     },
     {
-      at: { line: 'learnerActive', by: 2 },
+      at: { line: 'learnerReady', by: 2 },
       headline: 'The write has succeeded',
       says: '"second=2" is committed. A client that gets no reply has to read before it tries again.',
       scene: ['1 leads', '1,2: second=2 committed'],

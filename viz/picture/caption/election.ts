@@ -60,7 +60,7 @@ export function electionCaption(parts: Motion['parts'], line: Line, context: Con
         ...saying(words.proposesEpoch({ ...line.params, isSent: parts[0].sent.length > 0 })),
         messages: labelled(`${words.epoch(line.params.epoch)}?`, 'plain'),
       };
-    case 'line.epochAccepted': {
+    case 'line.ackEpochSent': {
       const { leader: server, epoch, currentEpoch } = line.params;
       if (currentEpoch === null) return null;
       return {
@@ -84,13 +84,13 @@ export function electionCaption(parts: Motion['parts'], line: Line, context: Con
         messages: labelled(words.itLeads(server), 'plain'),
       };
     }
-    case 'line.leaderActive': {
+    case 'line.leaderEstablished': {
       const { server, voters, epoch } = line.params;
       return saying(words.leads({ server, servers: ascending(voters), epoch: isPlain ? null : epoch }));
     }
     case 'line.syncDecided':
       return syncCaption(parts, line, context);
-    case 'line.learnerActive':
+    case 'line.learnerReady':
       return saying(words.serve({ servers }));
     default:
       return null;

@@ -7,8 +7,8 @@ export type EventFamily = (typeof families)[number];
 const kindsOf: Readonly<Record<Exclude<EventFamily, 'narrated' | 'all'>, string>> = {
   messages: 'send deliver drop duplicate messageHeld messageReleased',
   timers:
-    'timerSet timerFire timerCancel backOff finalizeWaitStart finalizeWaitRenewed finalizeWaitBroken finalizeWaitExpired',
-  disk: 'diskWrite diskDone diskFault recovered bootRefused appended logSynced snapshotTaken truncated databaseReplaced',
+    'timerSet timerFire timerCancel backedOff finalizeWaitStarted finalizeWaitRenewed finalizeWaitBroken finalizeWaitExpired',
+  disk: 'diskWrite diskDone diskFault diskLoaded startRefused appended logSynced snapshotTaken truncated databaseReplaced',
   faults:
     'fault start kill powerOff exit pause resume hang clockChange diskFault linkCut linkHeal delayChange reset messageHeld messageReleased',
 };

@@ -75,7 +75,7 @@ function rowsOfRound(columns: Columns, server: ProcessId, row: number): readonly
   for (; at >= 0; at = columns.prevLocals[at] ?? -1) {
     const kind = kindAt(columns, at);
     if (kind === 'voteCompared' || kind === 'quorumSeen') found.push(at);
-    if (kind === 'roundStart') break;
+    if (kind === 'roundStarted') break;
   }
   return found;
 }

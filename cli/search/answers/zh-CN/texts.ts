@@ -21,7 +21,7 @@ const EVENTS: Readonly<Record<string, string>> = {
   committed: '提交',
   configurationActivated: '生效',
   epochEstablished: '选定',
-  epochAccepted: '得到承诺',
+  ackEpochSent: '得到承诺',
   newLeaderAckSent: '的 NEWLEADER 得到 ACK ',
   leaderEstablished: '开始',
   learnerReady: '的同步结束',

@@ -11,7 +11,7 @@ const unreadable = {
   parentMissing: '日志要创建的节点缺少父节点',
 };
 
-function badState({ server, what, peer, zxid: seen, expected }: Seen<'badState'>): string {
+function protocolViolation({ server, what, peer, zxid: seen, expected }: Seen<'protocolViolation'>): string {
   const it = zxid(seen);
   const next = expected === null ? '另一个 zxid' : ` ${zxid(expected)}`;
   return {
@@ -39,7 +39,7 @@ export const broadcastInChinese: Translation<typeof broadcastInEnglish> = {
   'line.appended': (p) => `服务器 ${p.server} 把 ${zxid(p.zxid)} 追加到日志：${txnText(p.txn)}`,
   'line.logSynced': (p) =>
     `服务器 ${p.server} ${remark(p, 'onDisk', '已将日志同步到磁盘', '已写出日志')}，到 ${zxid(p.zxid)} 为止${p.count === 1 ? '' : `（一次 ${p.count} 条记录）`}`,
-  'line.acked': (p) =>
+  'line.ackSent': (p) =>
     `服务器 ${p.server} 向 ${p.leader} 确认 ${zxid(p.zxid)}${remark(p, 'onDisk', ' 已落盘', remark(p, 'notSynced', ` ${UNSYNCED}`))}`,
   'line.ackCounted': (p) =>
     `服务器 ${p.server} 计入${p.learner === p.server ? '自己' : ` ${p.learner} `}对 ${zxid(p.zxid)} 的 ACK：至此有 ${names(p.voters)}${asQuorum(p)}`,
@@ -50,12 +50,12 @@ export const broadcastInChinese: Translation<typeof broadcastInEnglish> = {
   },
   'line.committedMany': (p) =>
     `服务器 ${p.server} 至此已提交纪元 ${p.epoch} 的 ${p.total} 个事务，到 ${zxid(p.zxid)} 为止`,
-  'line.delivered': (p) => `服务器 ${p.server} 应用 ${zxid(p.zxid)}：${txnText(p.txn)}`,
+  'line.applied': (p) => `服务器 ${p.server} 应用 ${zxid(p.zxid)}：${txnText(p.txn)}`,
   'line.fastForwarded': (p) =>
     `服务器 ${p.server} 在角色结束时从日志中应用 ${p.count === 1 ? zxid(p.to) : `${p.count} 个事务（到 ${zxid(p.to)} 为止）`}，不论是否已提交`,
   'line.logWriterDied': (p) =>
     `服务器 ${p.server} 的日志写入线程在已关闭的连接上确认 ${zxid(p.zxid)} 时终止，队列中还有其他提案`,
   'line.logUnreadable': (p) =>
     `服务器 ${p.server} 重新从磁盘读取数据，但${unreadable[p.reason ?? 'logEmpty']}，因此它无法开始选举`,
-  'line.badState': (p) => badState(p),
+  'line.protocolViolation': (p) => protocolViolation(p),
 };

@@ -26,13 +26,13 @@ export const discoveryInChinese: Translation<typeof discoveryInEnglish> = {
         ? `${names(p.voters)} 单独就达到法定人数`
         : `${names(p.voters)}${asQuorum(p)}已登记`
     }，${promises(p.epoch, p.highest)}`,
-  'line.epochAccepted': (p) =>
+  'line.ackEpochSent': (p) =>
     p.currentEpoch === null
       ? `服务器 ${p.server} 已承诺过纪元 ${p.epoch}：它向 ${p.leader} 报告这一点，不作新的承诺`
       : `服务器 ${p.server} 向 ${p.leader} 承诺纪元 ${p.epoch}${remark(p, 'stored', '，写入磁盘')}，并报告自己的历史：${history({ ...p, currentEpoch: p.currentEpoch })}`,
   'line.epochRefused': (p) =>
     `服务器 ${p.server} 拒绝 ${p.leader} 担任纪元 ${p.epoch} 的领导者：它已承诺纪元 ${p.acceptedEpoch}`,
-  'line.epochAcked': (p) =>
+  'line.ackEpochReceived': (p) =>
     p.counted
       ? `服务器 ${p.server} 计入 ${p.learner} 的承诺${remark(p, 'notNewer', `：${p.learner} 的历史并不更新`)}`
       : `服务器 ${p.server} 不计入 ${p.learner} 的承诺`,

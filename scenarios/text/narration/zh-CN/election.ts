@@ -76,7 +76,7 @@ const unconfirmed: Readonly<Record<Seen<'leaderUnconfirmed'>['reason'], (leader:
   otherRound: () => '那些选票来自另一轮',
 };
 
-const retries = ({ resent }: Seen<'backOff'>): string =>
+const retries = ({ resent }: Seen<'backedOff'>): string =>
   resent ? '向所有服务器重发选票' : '重新连接所有服务器';
 
 export const electionInChinese: Translation<typeof electionInEnglish> = {
@@ -126,5 +126,5 @@ export const electionInChinese: Translation<typeof electionInEnglish> = {
       : `服务器 ${p.server} 立即${p.state === 'OBSERVING' ? '观察' : '跟随'} ${p.leader}：它得知 ${names(p.voters)} 推举 ${p.leader} 为第 ${p.round} 轮的领导者，无需等待 ${ms(p.savedMs)}`,
   'line.unconfirmed': (p) => `服务器 ${p.server} 暂不加入 ${p.leader}：${unconfirmed[p.reason](p.leader)}`,
   'line.asksAgain': (p) => `服务器 ${p.server} 没有收到新消息，${retries(p)}；${ms(p.nextMs)} 后重试`,
-  'line.backOff': (p) => `服务器 ${p.server} ${retries(p)}；${ms(p.nextMs)} 后重试`,
+  'line.backedOff': (p) => `服务器 ${p.server} ${retries(p)}；${ms(p.nextMs)} 后重试`,
 };

@@ -6,7 +6,7 @@ import { type Counted, hasCountedEnough, ms, type Observation, others } from '..
 
 const REFILL = '在持有数据的其他服务器达到法定人数时清空数据目录：它会从它们那里取得数据';
 
-const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = {
+const refused: Readonly<Record<Observation<'startRefused'>['reason'], string>> = {
   epochsInconsistent: `纪元文件与日志不符，或彼此不符。请恢复正确的文件，或${REFILL}`,
   recordTooLarge: `日志中有一个事务太大，无法读取。请调大 jute.maxbuffer，或${REFILL}`,
   logWithoutSnapshot: `有日志，但没有快照。如果是从 3.4 升级而来，请设置 snapshot.trust.empty=true；否则请恢复快照，或${REFILL}`,
@@ -37,7 +37,7 @@ const tooFew = (counted: Counted, besides: number): string =>
 const limit = (p: Timed): string => (p.limit ? `${ms(p.limit.ms)}（${p.limit.setting}）` : 'TCP 的时限');
 
 export const endsInChinese: Translation<typeof endsInEnglish> = {
-  'line.bootRefused': (p) => `服务器 ${p.server} 拒绝启动：${refused[p.reason]}`,
+  'line.startRefused': (p) => `服务器 ${p.server} 拒绝启动：${refused[p.reason]}`,
   'line.steppedDown': (p) => {
     const rest = others(p.voters, p.server);
     const role = (p.count ?? Infinity) <= rest.length ? '' : '投票者';

@@ -20,7 +20,7 @@ const snapshots: Readonly<Record<Observation<'snapshotTaken'>['reason'], string>
 
 export const lifeInChinese: Translation<typeof lifeInEnglish> = {
   'line.step': (p) => `步骤：${p.verb} ${who(p.process)}`,
-  'line.recovered': (p) => {
+  'line.diskLoaded': (p) => {
     const loaded = [
       ...(p.snapshot === null ? [] : [`快照 ${zxid(p.snapshot)}`]),
       ...(p.replayed === 0 ? [] : [`日志中的 ${p.replayed} 个事务`]),

@@ -75,18 +75,18 @@ export const synchronizationInChinese: Translation<typeof synchronizationInEngli
         : `服务器 ${p.server} 重新载入数据库，到 ${zxid(p.zxid)} 为止`;
     return lost === 0 ? takes : `${takes}；自己的 ${lost} 个事务不再存在`;
   },
-  'line.newLeaderAccepted': (p) =>
+  'line.newLeaderAckSent': (p) =>
     `服务器 ${p.server} 位于 ${zxid(p.zxid)}，接受 ${p.leader} 为纪元 ${p.epoch} 的领导者`,
-  'line.newLeaderAcked': (p) =>
+  'line.newLeaderAckReceived': (p) =>
     `服务器 ${p.server} 收到 ${p.learner} 对 NEWLEADER 的 ACK${p.counted ? '' : '，但不计入'}`,
-  'line.leaderActive': (p) => {
+  'line.leaderEstablished': (p) => {
     const history =
       p.historyLength === 0 ? '它的历史（为空）' : `它的历史，到 ${zxid(p.zxid)} 为止，因此全部已提交`;
     const reason = p.isForItsId ? '因编号更大当选（其余相同），' : '';
     const voters = `${names(p.voters)}${asQuorum(p)}`;
     return `服务器 ${p.server} ${reason}从开始选举起 ${ms(p.tookMs)} 后领导纪元 ${p.epoch}：${remark(p, 'haveHistory', `${voters}已有${history}`, `它把 ${voters}算作已同步`)}`;
   },
-  'line.learnerActive': (p) =>
+  'line.learnerReady': (p) =>
     `服务器 ${p.server} ${remark(p, 'upToDate', `已与 ${p.leader} 同步`, `结束与 ${p.leader} 的同步过程`)}，为客户端服务`,
 };
 

@@ -17,18 +17,18 @@ export const properties = {
         ? '服务器 {server} 已承诺纪元 {before}，却跟随纪元 {after}'
         : `服务器 {server} ${p.why === 'unstored' ? '依赖纪元 {before}，存下的却是' : '从纪元 {before} 退回到'} {after}`,
   },
-  'new epoch is later': {
+  'a new epoch is higher': {
     title: '新纪元更高',
     sentence: '领导者提出的纪元，高于它自己承诺过的纪元，也高于在此之前前来的每台服务器所告知的已承诺纪元。',
     damage: '服务器 {leader} 提议纪元 {epoch}，而 {by} 已经承诺过纪元 {promised}',
   },
-  'one backed leader': {
+  'one elected leader per round': {
     title: '每轮只选出一个领导者',
     sentence: '同一轮中，不会有两台服务器同时担任领导者，且各有法定人数的选票支持。',
     damage: '服务器 {leaders} 在第 {round} 轮都当选了',
     consequence: '出现两个领导者',
   },
-  'honest tally': {
+  'counted votes were cast': {
     title: '计票属实',
     sentence:
       '参与者据以作出决定的每一票，都确由其投票者投出；若投票者当时也在寻找领导者，则是在该轮投出。服务器只计每个投票者最新的一票，不会漏掉法定人数或更优的选票。',
@@ -45,7 +45,7 @@ export const properties = {
         ? '服务器 {leader} 未得到法定人数的选票就成了 Leader（选票来自：{voters}）'
         : '服务器 {leader} 处于第 {ownRound} 轮，却凭第 {round} 轮的选票成了 Leader',
   },
-  'order of votes': {
+  'vote order is consistent': {
     title: '选票次序一致',
     sentence:
       '没有一张选票既优于又劣于另一张选票。更优的选票依次看纪元、zxid 和编号，较高者胜。服务器只回复落后的投票者。',
@@ -69,35 +69,35 @@ export const properties = {
   },
   'vote changed': { title: '改投选票', sentence: '一台服务器放弃自己的选票，改投更优的选票。' },
   'round adopted': { title: '采用更高的轮次', sentence: '一台服务器得知更高的轮次，并在其中重新开始。' },
-  'finalize wait renewed': {
+  'last wait restarted': {
     title: '最后等待重新开始',
     sentence: '一条无关紧要的消息使服务器在决定之前再等一次。',
   },
-  'finalize wait broken': { title: '最后等待被打断', sentence: '更优的选票恰在服务器即将作出决定时到来。' },
+  'last wait interrupted': { title: '最后等待被打断', sentence: '更优的选票恰在服务器即将作出决定时到来。' },
   'joined a running ensemble': {
     title: '加入运行中的集群',
     sentence: '一台服务器发现已有领导者在工作，无论自己的选票如何，都加入它。',
   },
-  'challenge lost': {
+  'connection left to the higher id': {
     title: '由编号较大者连接',
     sentence: '一台服务器放弃自己拨出的连接，因为编号更大的一方会回拨。',
   },
-  'elected in vain': { title: '当选但未确立', sentence: '一台服务器当选，却在确立之前放弃。' },
+  'elected but not established': { title: '当选但未确立', sentence: '一台服务器当选，却在确立之前放弃。' },
   'stepped down': { title: '卸任', sentence: '已确立的领导者发现自己失去了法定人数，于是卸任。' },
-  'counter rolled over': {
+  'zxid counter used up': {
     title: 'zxid 计数用尽',
     sentence: '领导者用尽了本纪元的计数，为开启新的纪元而卸任。',
   },
-  'two are LEADING': {
+  'two servers are LEADING': {
     title: '两台服务器同处 LEADING',
     sentence: '一台服务器进入 LEADING，而另一台仍处于这一状态。',
   },
-  'two are established': {
+  'two leaders are established': {
     title: '两个领导者并存',
     sentence: '新的领导者已经确立，而旧纪元的领导者尚不知道自己已被取代。',
   },
   'epoch refused': { title: '拒绝纪元', sentence: '一台服务器找到的领导者，其纪元低于自己已承诺的纪元。' },
-  'learner ahead': {
+  'server ahead of its leader': {
     title: '服务器领先于领导者',
     sentence: '领导者发现来加入的服务器拥有的比自己更多，于是断开它。',
   },

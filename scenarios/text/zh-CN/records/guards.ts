@@ -5,7 +5,7 @@ export const translatedGuards: Readonly<Record<GuardName, string>> = {
   firstVote: '服务器 {server} 已在第 {last} 轮作出决定，却从第 {round} 轮开始选举',
   order: '收到 {peer} 的选票后，服务器 {server} 选择了 {vote}，而不是 {expected}',
   answer: '服务器 {server} 对 {peer} 的选票发出了多余的回复',
-  backOff: '服务器 {server} 把等待选票的时间设为 {found} 毫秒，而不是 {expected} 毫秒',
+  backedOff: '服务器 {server} 把等待选票的时间设为 {found} 毫秒，而不是 {expected} 毫秒',
   round: '服务器 {server} 收到 {peer} 的选票后处于第 {round} 轮，而不是第 {expected} 轮',
   counting: '服务器 {server} 错计了 {peer} 的选票',
   lastWait: '服务器 {server} 在最后的等待中漏掉了 {peer} 的更优选票',
@@ -60,6 +60,6 @@ export const translatedGuards: Readonly<Record<GuardName, string>> = {
   unasked: '服务器 {server} 没有收到 TRUNC 就在 {zxid} 之后截断了日志',
   exit: '服务器 {server} 退出了，而且没有任何故障能解释这一点',
   logUnreadable: '服务器 {server} 无法读取日志，而且没有任何故障能解释这一点',
-  recovered: '服务器 {server} 有日志，却不信任自己的数据库',
-  learnerActive: '服务器 {server} 已在服务，却仍不信任自己的数据库',
+  diskLoaded: '服务器 {server} 有日志，却不信任自己的数据库',
+  learnerReady: '服务器 {server} 已在服务，却仍不信任自己的数据库',
 };

@@ -55,7 +55,6 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ack-outlives-log': '跟随者已把某个事务从日志中截掉，领导者仍计入它的确认，于是可能在不足法定人数时提交。',
   'ZOOKEEPER-4882':
     '服务器在出错（例如写不了日志）之后保留内存中的数据库并据此投票，而它的磁盘上没有这些事务。',
-  'ZOOKEEPER-4541': '与 ZOOKEEPER-4882 相同，这是它在这里的旧名。',
   'deleted-log-stays-open':
     '服务器写不进新日志文件的文件头，便删除了该文件，却仍让它保持打开，并确认写入其中的事务。',
   'leads-without-epoch':

@@ -85,7 +85,7 @@ export const properties = {
       return `服务器 {server} 的${isLog ? '日志' : '数据树'}里有 {entry}，其领导者 {leader} 的历史在此处却没有`;
     },
   },
-  'one payload a zxid': {
+  'one transaction per zxid': {
     title: '一个 zxid 只有一个事务',
     sentence: '绝不会有两个不同的事务以同一个 zxid 提出。',
     damage: twoPayloads,
@@ -104,7 +104,7 @@ export const properties = {
         ? '服务器 {server} 位于 {lastProcessedZxid:zxid}，但到该 zxid 的 {claimed} 个事务中它只有 {has} 个'
         : `服务器 {server} 应用的事务不连续：{entry} ${place(p, 'after')}`,
   },
-  'restart equals memory': {
+  'restart preserves acknowledged state': {
     title: '重启保留已确认的状态',
     sentence:
       '重启所能找回的，是已提交内容的一个前缀，其后是该服务器自己记录的内容，并且至少包含它确认过的一切。',
@@ -114,7 +114,7 @@ export const properties = {
         : `服务器 {server} 从磁盘加载时，{entry} ${place(p, 'after')}，${p.why === 'misplaced' ? `而它本应${place(p, 'expected')}` : '而它不该在那里'}`,
     consequence: '有服务器丢失它已确认的写入',
   },
-  'acknowledged is synced': {
+  'proposals are synced before their ACK': {
     title: '先落盘后确认',
     sentence: '服务器只有在提案已写入磁盘并同步之后，才会确认它。',
     damage: '服务器 {server} 在 {entry} 落盘之前就确认了它',
@@ -125,7 +125,7 @@ export const properties = {
       '领导者提交提案时，该提案已同步到构成法定人数的服务器的磁盘上。法定人数一确认，领导者就按顺序提交。',
     damage: '服务器 {server} 提交了 {entry}，但拥有它的磁盘不够法定人数（拥有它的服务器：{voters}）',
   },
-  'history before NEWLEADER': {
+  'history is synced before the ACK of NEWLEADER': {
     title: '历史落盘后才确认 NEWLEADER',
     sentence: '跟随者只有在纪元和领导者的全部历史都已写入磁盘并同步之后，才会确认 NEWLEADER。',
     damage: (p) =>
@@ -136,12 +136,12 @@ export const properties = {
     sentence: '跟随者只有在应用了已写入日志的历史之后，才会开始服务。',
     damage: '服务器 {server} 还没有应用 {entry} 就开始服务',
   },
-  'no bad state': {
+  'no protocol violation': {
     title: '没有违反协议',
     sentence: '不会有服务器收到在各方都遵守协议时不可能出现的消息，也不会有服务器以不成立的理由放弃。',
     damage: '服务器 {server} 收到来自 {peer} 的消息，却无法处理',
   },
-  'a write is answered': {
+  'a request is answered': {
     title: '请求得到应答',
     sentence:
       '在不再受干扰的集群中，每个请求都会及时得到应答，除非服务器断开客户端。即使客户端已经离开，领导者也会提交每个提案，否则就退位。不断重试的客户端终会得到应答。',
@@ -153,7 +153,7 @@ export const properties = {
         }[String(p.values['what'])] ?? '客户端 {client} 从 {sinceUs} 起一直在等服务器 {server} 应答请求'
       }`,
   },
-  'a write reaches everybody': {
+  'a write reaches every server': {
     title: '写入到达每台服务器',
     sentence:
       '在不再受干扰的集群中提交的事务，会及时应用到其中每台服务器；只有承诺过比领导者更晚纪元的服务器例外。',
@@ -171,7 +171,7 @@ export const properties = {
     sentence: '一台服务器在提案往来之际加入，并在 NEWLEADER 之前收到这些提案。',
   },
   'observer up to date': { title: '观察者就绪', sentence: '一台观察者完成同步，开始服务。' },
-  'ACK of NEWLEADER mistaken': {
+  'late NEWLEADER ACK not counted': {
     title: '迟到的 NEWLEADER ACK 未计入',
     sentence: '领导者把对提案的 ACK 当作对 NEWLEADER 的 ACK，因而没有计入（ZOOKEEPER-4685）。',
   },
@@ -179,11 +179,11 @@ export const properties = {
     title: '应用日志余项',
     sentence: '角色结束时，日志中的内容不论是否已提交，都进入数据树。',
   },
-  'delivered before synced': {
+  'applied before synced': {
     title: '先应用后落盘',
     sentence: '一台服务器应用了自己的磁盘上还没有的事务：其他服务器已有它。',
   },
-  'snapshot by count': {
+  'snapshot after snapCount transactions': {
     title: '达到 snapCount 后写快照',
     sentence: '一台服务器记录的事务已足够多，于是写快照，并换用新的日志文件。',
   },
@@ -218,7 +218,6 @@ export const variants = {
   'ZOOKEEPER-1156': 'TRUNC 多删一个事务',
   'ack-outlives-log': '事务被截断后其 ACK 仍有效',
   'ZOOKEEPER-4882': '日志写不进时内存超前',
-  'ZOOKEEPER-4541': '日志写不进时内存超前',
   'deleted-log-stays-open': '写入进了已删除的日志',
   'leads-without-epoch': '领导者没有存下纪元就继续',
   'ZOOKEEPER-5094': 'TRUNC 中断后内存超前于日志',

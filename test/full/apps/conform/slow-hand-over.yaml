@@ -16,7 +16,7 @@ steps:
   - { at: 1.092s, restart: 2 }
   - { at: 1.552s, partition: [ [ 3, 1, 2 ], [ 4 ] ] }
   - { at: 1.552s, restart: 3 }
-  - { after: 2nd epochAccepted by 3, wait: 0us, reset: [ 3, 2 ] }
+  - { after: 2nd ackEpochSent by 3, wait: 0us, reset: [ 3, 2 ] }
   - { then: 0s, write: { path: /a, value: 281, through: leader, client: 1, count: 1, window: 2, session: own } }
   - { at: 1.952s, write: { path: /a, value: 476, through: 2, client: 1, count: 1, window: 4, session: kept } }
   - { at: 2.052s, restart: 3 }

@@ -27,10 +27,10 @@ steps:
   - { then: 744ms, clock: 2, rate: 1 }
   - { after: stateChanged, wait: 3ms, flap: [ 3, 2 ], down: 250ms, up: 300ms, for: 3.342s }
   - { then: 917ms, write: { path: /a, value: 478, through: 2, client: 1, count: 1, window: 4, session: kept } }
-  - { after: 16th delivered, wait: 20ms, cut: [ leader, the last to sync ], ways: both }
+  - { after: 16th applied, wait: 20ms, cut: [ leader, the last to sync ], ways: both }
   - { then: 17ms, heal: all }
   - { at: 5.834s, kill: 3, for: 249ms }
-  - { after: 3rd leaderActive, wait: 0s, kill: 1, for: 655ms }
+  - { after: 3rd leaderEstablished, wait: 0s, kill: 1, for: 655ms }
   - { after: databaseReplaced, wait: 0s, clock: 2, rate: 0.95 }
   - { then: 872ms, clock: 2, rate: 1 }
   - { at: 719ms, reset: [ 1, 3 ] }

@@ -7,7 +7,7 @@ steps:
   - { at: 2.239s, powerOff: 6, unsynced: torn, for: 29.501s }
   - { at: 13.158s, bridge: 7, for: 21.501s }
   - { at: 6.428s, powerOff: [ 2, 3 ], unsynced: torn, for: 1ms }
-  - { after: 3rd newLeaderAccepted, wait: 0s, powerOff: 3, unsynced: prefix, for: 9.101s }
+  - { after: 3rd newLeaderAckSent, wait: 0s, powerOff: 3, unsynced: prefix, for: 9.101s }
   - { at: 11.724s, write: { path: /added, value: 0, through: 2, client: 2 } }
   - { at: 24.607s, write: { path: /added, value: 1, through: 1, client: 3 } }
   - { at: 19.85s, write: { path: /added, value: 2, through: 5, client: 4 } }

@@ -105,14 +105,14 @@ it.each([
 
 it('a refusal of the promised epoch does not excuse a server that lacks a write', () => {
   switched.on = 'refuses the promised epoch';
-  const property = 'a write reaches everybody';
+  const property = 'a write reaches every server';
   const scenario = built.resolveScenario({ ...rejoin, network: { latency: '10ms' }, until: '60s' });
   expect(built.playStory(scenario, { property }).failure).toMatchObject({ property });
 });
 
 it('a broken guard of the election is shrunk, and has its own headline', async () => {
   switched.on = 'joins without a quorum';
-  const shrunk = await built.ofStories().shrink({ story: rejoin, kept: 0 }, 'honest tally', {});
+  const shrunk = await built.ofStories().shrink({ story: rejoin, kept: 0 }, 'counted votes were cast', {});
   if (shrunk === null) throw new Error('not shrunk');
   const scenario = built.resolveScenario(shrunk.story);
   const { failure } = built.playStory(scenario);

@@ -31,7 +31,7 @@ steps:
   - { at: 60s, kill: 4, for: 30s }
   - { at: 15.546s, partition: [ [ 2, 3, 4 ], [ 1, 5 ] ], for: 12.201s }
   - { at: 43.244s, partition: [ [ 2, 3 ], [ 1, 4, 5 ] ], for: 1.801s }
-  - { after: newLeaderAccepted, wait: 0s, partition: [ [ 3 ], [ 1, 2, 4, 5 ] ], for: 17.401s }
+  - { after: newLeaderAckSent, wait: 0s, partition: [ [ 3 ], [ 1, 2, 4, 5 ] ], for: 17.401s }
   - { after: syncDecided, wait: 1ms, partition: [ [ 1, 2, 3 ], [ 4, 5 ] ], for: 27.801s }
   - { at: 51.266s, flap: [ 4, 2 ], down: 10s, up: 10s, for: 6.201s }
   - { at: 15.046s, write: { path: /added, value: 0, through: 4, client: 3 } }

@@ -6,7 +6,7 @@ steps:
   - { at: 451ms, flap: [ 3, 1 ], down: 500ms, up: 500ms, for: 2.701s }
   - { after: syncReceived, wait: 20ms, restart: 3 }
   - { at: 459ms, restart: 3 }
-  - { after: recovered, wait: 20ms, restart: 3 }
+  - { after: diskLoaded, wait: 20ms, restart: 3 }
   - { at: 456ms, powerOff: [ 1, 3 ], unsynced: torn, for: 20.401s }
   - { at: 1.567s, powerOff: [ 1, 2, 3 ], unsynced: lost, for: 101ms }
   - { at: 1ms, write: { path: /added, value: 0, through: 3, client: 3 } }

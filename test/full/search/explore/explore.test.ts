@@ -95,7 +95,7 @@ describe('a search through every order', () => {
   it('finds ZOOKEEPER-4394 in 3.8.0, as a story that violates the same property', () => {
     const exploration = explored(rejoin('3.8.0'), { writes: 1 });
     const [property] = exploration.search.found?.properties ?? [];
-    expect(property).toBe('no bad state');
+    expect(property).toBe('no protocol violation');
     const story = exploration.counterexample();
     expect(story).not.toBeNull();
     expect(playStory(resolveScenario(story as Scenario)).failure?.property).toBe(property);
@@ -126,7 +126,7 @@ describe('a search through every order', () => {
       until: '2.001s',
     };
     const found = explored(story, { writes: 1 }).counterexample() as Scenario;
-    expect(playStory(resolveScenario(found)).failure?.property).toBe('no bad state');
+    expect(playStory(resolveScenario(found)).failure?.property).toBe('no protocol violation');
   });
 
   it('forces the order of what has waited for the end of a partition', () => {

@@ -40,7 +40,7 @@ const crowded: Scenario = {
     { at: '2031ms', write: { path: '/b', value: 'w', through: 4, client: 2 } },
     // oxlint-disable-next-line unicorn/no-thenable -- a word of the format: text, never a function
     { then: '490ms', powerOff: 4, unsynced: 'torn' },
-    { after: 'leaderActive with epoch 2', pause: 2, for: '40ms' },
+    { after: 'leaderEstablished with epoch 2', pause: 2, for: '40ms' },
     { at: '6123ms', write: { path: '/c', value: 'x', through: 'leader', count: 2 } },
     { at: '7077ms', heal: 'all' },
     { at: '7100ms', start: 4 },

@@ -9,9 +9,9 @@ seed: alder/0
 bugs: fixed
 steps:
   - { at: 0s, start: [ 1, 2, 3, 4, 5, 6 ] }
-  - { after: learnerActive, wait: 20ms, cut: [ leader, the last to sync ], ways: both }
+  - { after: learnerReady, wait: 20ms, cut: [ leader, the last to sync ], ways: both }
   - { then: 205ms, heal: all }
-  - { after: learnerActive, wait: 0s, reconfig: { add: [ 1, 5 ], through: leader, by: 1 } }
+  - { after: learnerReady, wait: 0s, reconfig: { add: [ 1, 5 ], through: leader, by: 1 } }
   - { then: 1ms, write: { path: /a, value: 671, through: leader, client: 2, count: 1, window: 1, session: kept } }
   - { then: 6ms, reconfig: { add: [ 4, 5, 6 ], through: leader, by: 1 } }
 until: 700ms

@@ -2,7 +2,6 @@
 import type { LogRecord, ZabObservation } from '../../../model/index.ts';
 import type { ZabVocabulary } from '../../../model/server/vocabulary.ts';
 import type { DiskFault, Fault, ProcessId, Unsynced } from '../../../sim/index.ts';
-import type { KindsByPlainName } from '../../story/words/eventRecords.ts';
 import type { EventTransaction } from '../transactions.ts';
 
 type Nothing = Readonly<Record<never, never>>;
@@ -34,16 +33,14 @@ type WithTransaction<Data> = {
   readonly [Name in keyof Data]: Data[Name] extends LogRecord ? EventTransaction : Data[Name];
 };
 type Observed = { readonly [One in ZabObservation as One['kind']]: WithTransaction<One> };
-type OwnEvents = Observed & OutsideEvents;
-type Events = OwnEvents & { readonly [Name in keyof KindsByPlainName]: OwnEvents[KindsByPlainName[Name]] };
+type Events = Observed & OutsideEvents;
 
-/** Name of an event, or its other name: `docs/reference/events.md` lists them with their data. */
+/** Name of an event: `docs/reference/events.md` lists them with their data. */
 export type EventKind = keyof Events;
 
 /** An event that a claim is about. `kind` decides the type of `data`. */
 export type WatchedEvent<Kind extends EventKind = EventKind> = {
   readonly [One in Kind]: {
-    /** As the claim names it. */
     readonly kind: One;
     /** The server or client; 0: none, the event comes from outside. */
     readonly process: ProcessId;

@@ -50,9 +50,9 @@ const resultOf = (out: string): object => {
   const { digest, failures, runs } = JSON.parse(out) as {
     readonly digest: string;
     readonly runs: number;
-    readonly failures: readonly { readonly property: string; readonly run: number; readonly runs: number }[];
+    readonly failures: readonly { readonly name: string; readonly run: number; readonly runs: number }[];
   };
-  return { digest, runs, failures: failures.map((one) => [one.property, one.run, one.runs]) };
+  return { digest, runs, failures: failures.map((one) => [one.name, one.run, one.runs]) };
 };
 
 function place() {

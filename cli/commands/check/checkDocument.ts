@@ -1,4 +1,4 @@
-/** The fields that only the document of `check --json` has. */
+/** The fields that only the document of `check --json` has. Failures are in the common field `checked`. */
 import { resultDocument, type ResultDocument } from '../../../scenarios/run/resultDocument.ts';
 import type { KnownBug } from '../../../scenarios/run/runResult.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -28,8 +28,6 @@ export interface CheckDocument {
 interface Entry {
   readonly file: string;
   readonly ok: boolean;
-  /** What was not as expected, one line each. */
-  readonly failures: readonly string[];
   /** What was run: its seeds and digests. */
   readonly details: string | null;
   /** The words of a command that shows more. */
@@ -73,12 +71,10 @@ export function checkDocument(all: readonly CheckResult[], context: Context): Ch
 }
 
 function sharedFields(checked: CheckResult, context: Context) {
-  const errors = errorsOf(checked, context);
   return {
     ok: !isRed(checked),
-    failures: errors.map(({ text }) => text),
     command: 'command' in checked && checked.subject !== 'homework' ? ['zablab', ...checked.command] : null,
-    ...errors.find(({ file }) => file === checked.shown)?.position,
+    ...errorsOf(checked, context).find(({ file }) => file === checked.shown)?.position,
   };
 }
 

@@ -123,7 +123,7 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
     const { done, checked } = await search({ ...prepared, ...opened }, isInterrupted, lines);
     const report = { command: 'fuzz', checked: [checked] };
     reports.write(report);
-    reports.printJson(report, fuzzDocument(setting, done, context.language, prepared.subject.faultLimits));
+    reports.printJson(report, fuzzDocument(setting, done, checked, context, prepared.subject.faultLimits));
     const only = (index: number) => ['fuzz', ...setting.drawOptions, '--only', String(index)];
     const { fault } = done.summary;
     if (fault !== null) throw new InternalError(errorOf(fault), only(fault.index));

@@ -2,8 +2,7 @@
 import type { FaultLimits } from '../../../search/faultLimits.ts';
 import { say } from '../../../api/message.ts';
 import type { Language } from '../../../scenarios/text/language.ts';
-import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
-import { explanationEntry } from '../../output/report/json.ts';
+import { failureEntry } from '../../output/report/json.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import { byCounter, probeNames } from '../../../search/tally.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
@@ -11,7 +10,8 @@ import { ratesOfCpu } from '../../search/fuzzProgress.ts';
 import { overlapDocument } from '../../search/overlap/overlapSummary.ts';
 import { type Summary, verdictsOf } from '../../search/summary.ts';
 import type { Searched } from '../../search/runSearch.ts';
-import { linkOf } from '../../output/report/problems.ts';
+import type { Judged } from '../../output/report/record.ts';
+import type { Context } from '../../terminal/context.ts';
 
 /**
  * Only `elapsedMs`, `cpuMs` and the rates depend on the machine; everything else is the same in each run of a
@@ -20,7 +20,8 @@ import { linkOf } from '../../output/report/problems.ts';
 export function fuzzDocument(
   setting: FuzzSetting,
   { summary, reports }: Searched,
-  language: Language,
+  checked: Judged,
+  context: Context,
   /** A module can have its own. */
   limits: FaultLimits = setting.options,
 ): Readonly<Record<string, unknown>> {
@@ -57,11 +58,14 @@ export function fuzzDocument(
     elapsedMs: Math.round(elapsedMs),
     ...(cpuMs === null ? {} : { cpuMs: Math.round(cpuMs), ...ratesOfCpu(summary, cpuMs) }),
     digest: isInterrupted || hasGaps || runs === 0 ? null : digest,
-    verdicts: { ...verdicts(summary, language), cutShort },
+    verdicts: { ...verdicts(summary, context.language), cutShort },
     properties: verdictsOf(summary),
     probes: probeNames.map((name) => ({ name, runs: summary.reached[name] ?? 0 })),
     ...(summary.overlaps && { splitBrain: overlapDocument(summary.overlaps, runs, setting.drawOptions) }),
-    failures: reports.map((report) => failureEntry(report, setting, language)),
+    failures: reports.map((report) => ({
+      ...failureEntry(checked, report.record, context),
+      ...runFields(report),
+    })),
     ...(isInterrupted ? { interrupted: true } : {}),
   };
 }
@@ -79,24 +83,13 @@ function verdicts({ recoverable, slowestMs, slowestRun, unrecoverable }: Summary
   };
 }
 
-function failureEntry(report: FailureReport, { seed, story: own }: FuzzSetting, language: Language) {
-  const { group, drawn, shrunk, story, stopped, examined, record } = report;
-  const { index, failure } = group.first;
+/** What the search knows of a failure besides its record: the run as it was drawn, and how it was shrunk. */
+function runFields({ group, drawn, shrunk, story, stopped, examined }: FailureReport) {
   return {
-    property: group.property,
-    kind: record.kind === 'program' || record.kind === 'guarantee' ? record.kind : 'property',
-    name: record.name,
-    answer: own === null ? null : (record.condition ?? null),
-    program: drawn.program ?? null,
-    runs: group.runs,
-    run: index,
     otherRuns: group.others,
-    seed: seedOfCase(seed, index),
-    event: failure.event,
-    atMs: failure.atUs / 1_000,
-    message: failure.message,
+    event: group.first.failure.event,
+    program: drawn.program ?? null,
     swarm: drawn.swarm ?? null,
-    steps: drawn.story.steps.length,
     shrunk: shrunk && {
       steps: shrunk.steps,
       attempts: shrunk.attempts,
@@ -105,12 +98,5 @@ function failureEntry(report: FailureReport, { seed, story: own }: FuzzSetting, 
       isOutOfTime: stopped === 'late',
     },
     story,
-    explanation: examined && explanationEntry(examined.explanation, language),
-    knownBug: examined?.knownBug ?? null,
-    capsule: record.saved ?? null,
-    again: record.commands?.repeat,
-    replay: record.commands?.replay ?? null,
-    rerun: record.commands?.shortest ?? null,
-    link: linkOf(record),
   };
 }

@@ -48,7 +48,7 @@ export async function report(
   const page = marked(campaignReport(results, context, checked) + REPORT_MARK, 'markup');
   const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
   const path = file === null ? keepOutput(DEFAULT_OUT, page, io) : named;
-  const { runs, found, violated, coverage, damaged } = results;
+  const { runs, violated, coverage, damaged } = results;
   const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
   const { stdout } = forLines(context, options).io;
   const known = knownLines(results, context);
@@ -78,7 +78,6 @@ export async function report(
     file: path,
     ...byCounter((name) => results[name]),
     countedTwice: results.countedTwice,
-    failures: found,
     campaigns: coverage,
     builds,
     known: results.known.map((one) => ({ ...one, text: one.text[context.language] })),

@@ -75,7 +75,7 @@ const namedEntry = (checked: Checked, note: NamedNote) => ({
   ...noteEntry(checked, note),
 });
 
-function failureEntry(checked: Checked, failure: FailureRecord, context: Context) {
+export function failureEntry(checked: Checked, failure: FailureRecord, context: Context) {
   const { atUs, explanation = null, commands = {} } = failure;
   return {
     ...namedEntry(checked, failure),
@@ -96,7 +96,7 @@ function failureEntry(checked: Checked, failure: FailureRecord, context: Context
   };
 }
 
-export function explanationEntry(explanation: NonNullable<FailureRecord['explanation']>, language: Language) {
+function explanationEntry(explanation: NonNullable<FailureRecord['explanation']>, language: Language) {
   if ('causes' in explanation) {
     const lines = explanation.causes
       .filter(({ role = 'step' }) => role === 'step' || role === 'bug')

@@ -50,7 +50,6 @@ const linesOf = (out: string): readonly string[] =>
 interface Entry {
   readonly story: string;
   readonly ok: boolean;
-  readonly failures: readonly string[];
   readonly result: { readonly digest: string; readonly servers: readonly unknown[] } | null;
   readonly line?: number;
   readonly column?: number;
@@ -58,6 +57,7 @@ interface Entry {
 interface CheckDocument {
   readonly version: string;
   readonly stories: readonly Entry[];
+  readonly checked: readonly { readonly name: string; readonly summary: string }[];
   readonly passed: number;
   readonly failed: number;
   readonly wrong: number;
@@ -193,12 +193,14 @@ describe('zablab check --json', () => {
       story: 'wrong/a.yaml',
       command: null,
       ok: false,
-      failures: ['wrong/a.yaml:4:22: steps[0].start: there is no server 9 (servers are 1, 2, 3)'],
       result: null,
       line: 4,
       column: 22,
     });
-    expect(b).toMatchObject({ story: 'wrong/b.yaml', ok: true, failures: [] });
+    expect(document.checked.find(({ name }) => name === 'wrong/a.yaml')?.summary).toBe(
+      'wrong/a.yaml:4:22: steps[0].start: there is no server 9 (servers are 1, 2, 3)',
+    );
+    expect(b).toMatchObject({ story: 'wrong/b.yaml', ok: true });
     const alone = JSON.parse((await zablab(['run', 'wrong/b.yaml', '--json'], here)).out) as {
       readonly digest: string;
     };

@@ -35,12 +35,19 @@ const check = (line: string) =>
 it('runs every program and invariant, and lists every other file with the reason', async () => {
   const { code, out, err } = await check('. --exclude drafts --json --junit reports/j.xml');
   expect(code).toBe(1);
+  const { checked } = JSON.parse(out) as { checked: readonly { subject: string }[] };
+  const mustFail = expect.stringContaining('Error: must fail') as string;
+  expect(checked.filter(({ subject }) => subject === 'program')).toMatchObject([
+    { failures: [{ sentence: expect.stringContaining('process.exit(0)') as string }] },
+    { failures: [{ sentence: mustFail }] },
+    {
+      failures: [
+        { sentence: mustFail, file: expect.stringContaining('helper.ts') as string, line: 2, column: 9 },
+      ],
+    },
+  ]);
   expect(JSON.parse(out)).toMatchObject({
-    programs: [
-      { file: './a-exits.mjs', failures: [expect.stringContaining('process.exit(0)')] },
-      { file: './common.cjs', failures: [expect.stringContaining('must fail')] },
-      { file: './lock.test.ts', failures: [expect.stringContaining('helper.ts:2:9: Error: must fail')] },
-    ],
+    programs: ['./a-exits.mjs', './common.cjs', './lock.test.ts'].map((file) => ({ file, ok: false })),
     invariants: [{ file: './invariant.mjs', ok: false }],
     stories: [
       { story: './ok.yaml', ok: true },

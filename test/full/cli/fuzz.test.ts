@@ -131,12 +131,14 @@ describe('zablab fuzz, with a failure', () => {
     expect((rest['probes'] as readonly { name: string }[]).map(({ name }) => name)).toEqual(probes);
     const [failure] = failures as readonly Record<string, unknown>[];
     expect(failure).toMatchObject({
-      property: 'quorum behind a decision',
+      name: 'quorum behind a decision',
       seed: expect.stringMatching(/^a b\/\d$/) as string,
       shrunk: { steps: expect.any(Number) as number },
       explanation: { lines: expect.any(Array) as unknown[] },
-      again: behind('repeat', found.out),
+      commands: { repeat: behind('repeat', found.out) },
     });
+    const [{ failures: recorded }] = rest['checked'] as [{ failures: readonly object[] }];
+    expect(failure).toMatchObject(recorded[0] ?? []);
   });
 
   it('prints Chinese only with --lang zh-CN', async () => {

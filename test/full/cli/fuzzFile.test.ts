@@ -42,7 +42,8 @@ const folder = folderWith({
 });
 afterAll(() => folder.remove());
 
-type Found = Record<'answer' | 'link' | 'replay' | 'rerun' | 'capsule', string> & {
+type Found = Record<'condition' | 'link' | 'saved', string> & {
+  commands: Record<'replay' | 'shortest', string>;
   story: { steps: unknown[] };
 };
 type Document = { digest: string; properties: { held: boolean }[]; failures: [Found] };
@@ -83,11 +84,11 @@ describe('a story', () => {
     expect(err).not.toContain('are not checked');
     expect(document).toMatchObject({ file: 'grow.yaml', profile: null, servers: 5, ok: false });
     const [failure] = document.failures;
-    expect(failure.answer).toMatch(/^[A-Z"].* if .* (between your steps \d and \d|after your step \d)/);
+    expect(failure.condition).toMatch(/^[A-Z"].* if .* (between your steps \d and \d|after your step \d)/);
     expect(failure.story.steps.slice(0, 4)).toEqual(readStory(grow).scenario.steps);
     expect(failure.story.steps.length).toBeLessThan(9);
     expect(failure.link).toContain('#run=');
-    expect((await typed(failure.replay)).out).toContain('violated as recorded');
+    expect((await typed(failure.commands.replay)).out).toContain('violated as recorded');
   });
 
   it('is not searched with options of the model, nor if it is a recording', async () => {
@@ -148,7 +149,7 @@ describe('a zoo.cfg', () => {
     const run = await firstFailing('zoo.cfg', ['forceSync=false']);
     const { code, document } = await fuzz(`zoo.cfg --set forceSync=false --only ${run}`);
     expect(code).toBe(1);
-    expect(document.failures[0].answer).toContain('power');
+    expect(document.failures[0].condition).toContain('power');
   });
 });
 
@@ -163,9 +164,9 @@ describe('code', () => {
       name: expect.stringContaining('KeeperError') as string,
     });
     expect(failure.story.steps.length).toBeLessThan(4);
-    expect((await typed(failure.replay)).out).toContain('violated as recorded');
-    expect((await typed(`${failure.rerun} --json`)).code).toBe(1);
-    expect((await zablab(`explain ${failure.capsule}`)).out).toContain('KeeperError');
+    expect((await typed(failure.commands.replay)).out).toContain('violated as recorded');
+    expect((await typed(`${failure.commands.shortest} --json`)).code).toBe(1);
+    expect((await zablab(`explain ${failure.saved}`)).out).toContain('KeeperError');
   });
 
   it('a file in a program is an error in its line, also in a thread', async () => {
@@ -185,6 +186,6 @@ describe('code', () => {
     expect(code).toBe(1);
     expect(document.properties.filter(({ held }) => !held)).toMatchObject([{ name: 'epoch.mjs' }]);
     expect(document.properties).toContainEqual(expect.objectContaining({ name: 'leadership uniqueness' }));
-    expect((await typed(document.failures[0].replay)).out).toContain('violated as recorded');
+    expect((await typed(document.failures[0].commands.replay)).out).toContain('violated as recorded');
   });
 });

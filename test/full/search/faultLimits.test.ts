@@ -132,7 +132,7 @@ it('with --max-faults, another violation is a warning in the search and in its r
   expect((await run(line)).code).toBe(1);
   for (const one of [`${line} --max-faults 6 --results r.ndjson`, 'report r.ndjson --strict --json']) {
     const { code, out } = await run(one);
-    expect([code, JSON.parse(out)]).toMatchObject([0, { verdict: 'passed', failures: [] }]);
+    expect([code, JSON.parse(out)]).toMatchObject([0, { verdict: 'passed', checked: [{ failures: [] }] }]);
     expect(out).toContain('does not fail the search');
   }
 });

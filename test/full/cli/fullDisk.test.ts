@@ -4,7 +4,7 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { requireInvariant } from '../../../cli/entries/invariants/invariant.ts';
-import { assertHolds } from '../../../cli/entries/test.ts';
+import { always, assertHolds } from '../../../cli/entries/test.ts';
 import { linesIn } from '../../cli/results.ts';
 import { folderWith, repository } from '../../cli/terminal.ts';
 import { client } from '../../search/execHost.ts';
@@ -21,7 +21,8 @@ until: 2s
 `,
   'fails.mjs':
     'export default async (client) => {\n  await client.connect();\n  throw new Error("no luck");\n};\n',
-  'never.mjs': 'export default { story: "one-write", always: () => false };\n',
+  'never.mjs':
+    'import { always } from "zablab/test";\nexport default { story: "one-write", claim: always(() => false) };\n',
 };
 const FUZZ = 'fuzz --bug half-is-a-quorum --profile split-brain --runs 3 --workers 1';
 
@@ -92,7 +93,7 @@ it('the reports and the results have a failure whose capsule has no folder', asy
   const { code, out, err } = await typed(`${FUZZ} --json --junit j.xml --sarif s.sarif --results r.ndjson`);
   const { verdict, failures } = JSON.parse(out) as { verdict: string; failures: readonly object[] };
   expect([code, verdict]).toEqual([2, 'failed']);
-  expect(failures[0]).toMatchObject({ capsule: null, replay: null });
+  expect(failures[0]).toMatchObject({ saved: null, commands: { replay: null } });
   expect(err).toMatch(/cannot create the directory zablab-failures.*\n$/);
   expect(read('j.xml')).toMatch(/errors="0"[^]*<failure /);
   expect(read('s.sarif')).toContain('"level": "error"');
@@ -114,10 +115,10 @@ it('a test throws its failure, then the error', async () => {
   const { path } = laboratory({ 'zablab-failures': 'a file' });
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(path);
   onTestFinished(() => cwd.mockRestore());
-  const always = (): boolean => false;
+  const claim = always(() => false);
   const message = /^✗ (?![^]*zablab view)[^]*\n\nzablab: zablab-failures.*cannot write this file.*$/;
-  expect(() => assertHolds('one-write', { always })).toThrow(message);
-  await expect(requireInvariant('no', { story: 'one-write', always }, 'a.test.js')).rejects.toThrow(message);
+  expect(() => assertHolds('one-write', { claim })).toThrow(message);
+  await expect(requireInvariant('no', { story: 'one-write', claim }, 'a.test.js')).rejects.toThrow(message);
 }, 60_000);
 
 it.runIf(isPosix)('the launcher leaves no partial cache', () => {

@@ -1,50 +1,36 @@
 /**
- * What the package and the program offered at earlier commits, as they printed it themselves: one folder of `golden` for each.
- * A later folder does not repeat the command lines of an earlier one. Users rely on all of it: when a test fails, the code is
- * corrected, and not the data.
+ * The files that earlier commits wrote, and their verdicts on them: one folder of `golden` for each commit. docs/internals/releasing.md says
+ * how a folder is made, and what to do when a verdict changes.
  * `067cc6e4/files/history-2.ndjson` was written by 531242cb, the last commit that wrote that format.
- *
- * The one exception is a result that was wrong. When its correction changes a digest, an exit code or a leader in `opened.json`,
- * `commands.json` or `program.json`, write the new value there, and name the file and the reason in this list:
- *
- * - (none yet)
  */
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll } from 'vitest';
-import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
-import { corpus } from '../apps/diagnose/incidents/corpus.ts';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { Outcome } from '../../tools/generate/pins/outcome.ts';
+
+interface Verdicts {
+  /** By command line. An outcome with the field `corrected` replaces a wrong one, and that field has the reason. */
+  readonly commands: Readonly<Record<string, Outcome>>;
+  /** The exit code of the comparison with each capture of real servers. */
+  readonly captures?: Readonly<Record<string, number>>;
+  readonly links: readonly {
+    readonly name: string;
+    readonly link: string;
+    readonly address: object;
+    readonly violated: string | null;
+  }[];
+}
 
 const golden = join(import.meta.dirname, 'golden');
-/** Logs and data directories, which no version of zablab writes. */
-const OF_REAL_SERVERS = /^(?:incidents\/leader-killed|disks\/diverged)\/zk/;
-/** The commands of `--exec` find Node and a client of ZooKeeper. */
-const env = { PATH: process.env['PATH'], NODE_PATH: join(repository, 'node_modules') };
 
 export const commits = readdirSync(golden);
+export const storedFolder = (commit: string): string => join(golden, commit, 'files');
 export const goldenText = (commit: string, name: string): string =>
   readFileSync(join(golden, commit, name), 'utf8');
-export const goldenJson = (commit: string, name: string): unknown => JSON.parse(goldenText(commit, name));
+export const verdictsOf = (commit: string): Verdicts =>
+  JSON.parse(goldenText(commit, 'verdicts.json')) as Verdicts;
 
-/** Gives the current suite a copy of the files of a commit, and a function that runs `zablab` there. */
-export function copyOfFiles(commit: string) {
-  const folder = folderWith({});
-  const directory = folder.path;
-  beforeAll(() => {
-    cpSync(join(golden, commit, 'files'), directory, { recursive: true });
-    for (const [path, bytes] of corpus) {
-      if (!OF_REAL_SERVERS.test(path)) continue;
-      mkdirSync(dirname(join(directory, path)), { recursive: true });
-      writeFileSync(join(directory, path), bytes);
-    }
-    writeFileSync(
-      join(directory, 'pair.ndjson'),
-      gunzipSync(readFileSync(join(directory, 'pair.ndjson.gz'))),
-    );
-  });
-  afterAll(() => folder.remove());
-  const type = async (argv: readonly string[], { interrupts = false } = {}) =>
-    answerOf(await builtProgram(), argv, { directory, env, interrupts });
-  return { directory, type };
-}
+/** @returns The paths of the files of a commit, within their folder. */
+export const storedFiles = (commit: string): readonly string[] =>
+  readdirSync(storedFolder(commit), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(storedFolder(commit), join(entry.parentPath, entry.name)));

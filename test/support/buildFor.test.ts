@@ -6,7 +6,7 @@ it.each([
   ['test/full/cli/campaign.test.ts', 'without-page'],
   ['test/full/repo/readme.test.ts', 'without-page'],
   ['test/cli/view.test.ts', 'all'],
-  ['test/full/compat/commands.test.ts', 'all'],
+  ['test/full/compat/files.test.ts', 'all'],
   ['test/full/browser/access.test.ts', 'all'],
 ])('before %s, the build is %s', (test, build) => {
   expect(buildFor([test])).toBe(build);

@@ -1,89 +1,103 @@
-/** Stories, capsules, traces and links that were written at an earlier commit open whole, and are the runs that they were. */
-import { describe, expect, it } from 'vitest';
-import { readCapsule, readStory, replayCapsule, resolveScenario, runScenario } from 'zablab';
+/** Each file and link that an earlier commit has stored opens with the verdict and the violations that it had. */
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { currentName } from '../../../scenarios/story/oldNames.ts';
+import { type Outcome, outcomeOf, wordsOf } from '../../../tools/generate/pins/outcome.ts';
 import { readAddress } from '../../../viz/state/address.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
-import { correctionOf } from '../../compat/corrections.ts';
-import { commits, copyOfFiles, goldenJson, goldenText } from '../../compat/golden.ts';
+import { answerOf, builtProgram, folderWith, repository, zablabProcess } from '../../cli/host.ts';
+import { commits, storedFiles, storedFolder, verdictsOf } from '../../compat/golden.ts';
+import { captures as compareCaptures } from '../../tools/captures/terminal.ts';
 
-interface Opened {
-  /** A story that mixes `write` with znode steps keeps its results, but not its digest. */
-  readonly stories: Readonly<Record<string, { digest?: string; leader: number; isOk: boolean }>>;
-  readonly capsules: Readonly<Record<string, { digest: string; failure: object }>>;
-  /** Capsules of invariants, which do not break without their code. */
-  readonly findings?: Opened['capsules'];
-  /** Client programs: the arguments of `zablab run`, and the digest of the recording. */
-  readonly programs?: readonly { line: string; code: number; digest: string }[];
-  readonly links: readonly {
-    readonly name: string;
-    readonly link: string;
-    readonly address: object;
-    readonly digest: string;
-    readonly breach: string | null;
-  }[];
-}
+/** The commands of `--exec` find Node and a client of ZooKeeper. */
+const env = { PATH: process.env['PATH'], NODE_PATH: join(repository, 'node_modules') };
+
+const withCurrentNames = ({ corrected: _reason, ...recorded }: Outcome): Outcome => ({
+  ...recorded,
+  violations: recorded.violations.map((name) => currentName('properties', name)).toSorted(),
+});
 
 describe.each(commits)('of %s', (commit) => {
-  const {
-    stories,
-    capsules,
-    links,
-    findings = {},
-    programs = [],
-  } = goldenJson(commit, 'opened.json') as Opened;
-  const textOf = (file: string): string => goldenText(commit, `files/${file}`);
-  const { type } = copyOfFiles(commit);
+  const { commands, captures = {}, links } = verdictsOf(commit);
+  const folder = folderWith({});
+  beforeAll(() => cpSync(storedFolder(commit), folder.path, { recursive: true }));
+  afterAll(() => folder.remove());
+  const type = async (words: readonly string[]) =>
+    answerOf(await builtProgram(), [...words, '--json'], { directory: folder.path, env });
 
-  describe('a story', () => {
-    it.each(Object.entries(stories))('%s is the run that it was', (file, expected) => {
-      const result = runScenario(resolveScenario(readStory(textOf(file)).scenario));
-      const { code, of = commit } = correctionOf(`run ${file}`);
-      const verdict = code === 3 ? 'noVerdict' : 'failed';
-      expect(result).toMatchObject(
-        code !== undefined && of === commit ? { ...expected, isOk: false, verdict } : expected,
-      );
-    });
+  it('a case opens each file', () => {
+    const named = [...Object.keys(commands), ...Object.keys(captures)].flatMap((line) => line.split(/[ "]/));
+    expect(storedFiles(commit).filter((file) => !named.includes(file))).toEqual([]);
   });
 
-  describe('a capsule', () => {
-    it.each(Object.entries(capsules))('%s breaks as it was recorded', (file, { digest, failure }) => {
-      const capsule = readCapsule(textOf(file));
-      expect(capsule).toMatchObject({ digest, failure });
-      expect(replayCapsule(capsule)).toMatchObject({
-        breaks: true,
-        isExact: true,
-        isSameStory: true,
-        fidelity: { percent: 100 },
-        failure,
-      });
-    });
-
-    it.each(Object.entries(findings))('%s has what its invariant read', (file, { digest, failure }) => {
-      expect(readCapsule(textOf(file))).toMatchObject({ digest, failure });
-    });
+  it.each(Object.entries(commands))('%s', async (line, recorded) => {
+    const { code, out, err } = await type(wordsOf(line));
+    expect(code, err).toBe(recorded.code);
+    expect(outcomeOf(code, out)).toMatchObject(withCurrentNames(recorded));
   });
 
-  it('a trace is equal to the run of its story, and differs from another', async () => {
-    expect(await type(['diff', 'pair.ndjson', 'pair.yaml'])).toMatchObject({ code: 0, err: '' });
-    expect(await type(['diff', 'pair.ndjson', 'pair.yaml@2'])).toMatchObject({ code: 1, err: '' });
+  it.each(Object.entries(captures))('the capture %s', async (file, code) => {
+    expect(await compareCaptures([file], { directory: folder.path })).toMatchObject({ code });
   });
 
-  it.each(programs)('the program $line is the run that it was', async ({ line, code, digest }) => {
-    const recording = `${digest}.ndjson`;
-    expect(await type(['run', ...line.split(' '), '--record', recording])).toMatchObject({ code, err: '' });
-    const replayed = JSON.parse((await type(['run', recording, '--json'])).out) as { digest: string };
-    expect(replayed.digest === digest).toBe(correctionOf(`run ${line}`).hasOtherDigest !== true);
+  it('the trace differs from the run of another seed', async () => {
+    expect(await type(['diff', 'pair.ndjson.gz', 'pair.yaml@2'])).toMatchObject({ code: 1 });
   });
 
-  describe('a link of the page', () => {
-    it.each(links)('to $name shows what it showed', ({ link, address: expected, digest, breach }) => {
-      const address = readAddress(link, 'another-story');
-      expect(address).toMatchObject(expected);
-      const { summary } = runStory(address);
-      expect({ digest: summary.digest, breach: summary.breach?.property ?? null }).toEqual({
-        digest,
-        breach,
-      });
-    });
+  it('the page shows the run of the trace', async () => {
+    const { out } = await type(['view', 'pair.ndjson.gz', '--page', 'https://example.org/']);
+    const { link } = JSON.parse(out) as { link: string };
+    const { code, out: run } = await type(['run', link]);
+    expect(outcomeOf(code, run)).toMatchObject({ ...commands['run pair.yaml'] });
   });
+
+  it.each(links)('the link to $name', ({ link, address: recorded, violated }) => {
+    const address = readAddress(link, 'another-story');
+    expect(address).toMatchObject(recorded);
+    expect(runStory(address).summary.breach?.property ?? null).toBe(
+      violated && currentName('properties', violated),
+    );
+  });
+});
+
+describe('a stored file has the format', () => {
+  const contents = commits.flatMap((commit) =>
+    storedFiles(commit).map((file) => {
+      const bytes = readFileSync(join(storedFolder(commit), file));
+      return (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('latin1');
+    }),
+  );
+
+  it.each<[string, RegExp]>([
+    ['story 1', /^zablab: 1$/m],
+    ['story 2', /^zablab: 2$/m],
+    ['story 3', /^zablab: 3$/m],
+    ['capsule 1', /^\{\s*"capsule": ?1,/],
+    ['trace 1', /^\{.*"trace":1[,}]/],
+    ['recording 1', /^\{"recording":1,/],
+    ['recording 2', /^\{"recording":2,/],
+    ['recording 3', /^\{"recording":3,/],
+    ['history 1', /^\{"history":1,/],
+    ['history 2', /^\{"history":2,/],
+    ['history 3', /^\{"history":3,/],
+    ['results without a version', /^\{"type":"campaign","campaign":"\w+","zablab":/],
+    ['results 2', /^\{"type":"campaign","campaign":"\w+","results":2,/],
+    // V8 writes a small number as `I` and a byte with twice its value.
+    ['saved search without a version', /^.{5}identity".\w{16}".search/s],
+    ['saved search 2', /^.{5}identity".\w{16}".formatI\cD/s],
+    ['saved search 3', /^.{5}identity".\w{16}".formatI\cF/s],
+    ['accepted failures 1', /^accepted: 1$/m],
+    ['homework 1', /#homework=1&/],
+  ])('%s', (_format, pattern) => {
+    expect(contents.some((content) => pattern.test(content))).toBe(true);
+  });
+});
+
+it('the process exits with the code of the command', async () => {
+  const files = storedFolder('6ac6e70');
+  const lines = [['list'], ['run', join(files, 'stories/fails.yaml')], ['run', join(files, 'wrong.yaml')]];
+  const codes = await Promise.all(lines.map(async (argv) => (await zablabProcess(argv)).code));
+  expect(codes).toEqual([0, 1, 2]);
 });

@@ -4,7 +4,7 @@ import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { beginRun, readCapsule, resolveScenario, runScenario, type Scenario } from 'zablab';
 import { exportsOf } from '../../tools/generate/docs/exported.ts';
-import { goldenText } from './golden.ts';
+import { goldenText } from '../compat/golden.ts';
 
 type Exported = (...values: unknown[]) => unknown;
 

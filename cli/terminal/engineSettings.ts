@@ -1,29 +1,21 @@
 /** Settings of V8 (docs/decisions/0015). They hold for a whole process, so they are changed only in that of the command. */
 
-type Setting = readonly [changed: string, original: string];
-
-const inlineLess: Setting = [
-  '--max-inlined-bytecode-size-cumulative=200',
-  '--max-inlined-bytecode-size-cumulative=920',
-];
+const inlineLess = '--max-inlined-bytecode-size-cumulative=200';
 
 /** Maglev, V8's cheaper compiler, bridges the wait. */
-const optimiseLater: Setting = [
-  '--invocation-count-for-turbofan=60000',
-  '--invocation-count-for-turbofan=3000',
-];
+const optimiseLater = '--invocation-count-for-turbofan=60000';
 
 /** V8 would conclude from some long-lived objects that later ones from the same line live long, too. */
-const noPretenuring: Setting = ['--no-allocation-site-pretenuring', '--allocation-site-pretenuring'];
+const noPretenuring = '--no-allocation-site-pretenuring';
 
 /** The heap would grow to four times what is in use. */
-const smallHeap: Setting = ['--heap-growing-percent=100', '--heap-growing-percent=0'];
+const smallHeap = '--heap-growing-percent=100';
 
 /** So few young objects survive that further threads only add CPU time. */
-const oneScavenger: Setting = ['--no-parallel-scavenge', '--parallel-scavenge'];
+const oneScavenger = '--no-parallel-scavenge';
 
 /** A new thread would collect often while its young generation grows from 1 MB to this size. */
-const grownYoungGeneration: Setting = ['--min-semi-space-size=16', '--min-semi-space-size=0'];
+const grownYoungGeneration = '--min-semi-space-size=16';
 
 const settings = {
   /** Half of the CPU time of a few thousand short runs would go to the compiler. */
@@ -31,7 +23,7 @@ const settings = {
   longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],
-} as const satisfies Record<string, readonly Setting[]>;
+} as const satisfies Record<string, readonly string[]>;
 
 let isOwnProcess = false;
 const applied = new Set<keyof typeof settings>();
@@ -41,14 +33,10 @@ export function claimProcess(): void {
   isOwnProcess = true;
 }
 
-/** Code that is loaded after this cannot use its cache, so call it as late as possible. */
+/** Code that is loaded after this cannot use a cache that was made with other settings, so call it as late as possible. */
 export async function tuneEngine(work: keyof typeof settings): Promise<void> {
   if (!isOwnProcess || applied.has(work)) return;
   applied.add(work);
   const { setFlagsFromString } = await import('node:v8');
-  for (const [changed] of settings[work]) setFlagsFromString(changed);
-  // The launcher writes its cache at the exit, and V8 accepts that only with the same settings.
-  process.prependOnceListener('exit', () => {
-    for (const [, original] of settings[work]) setFlagsFromString(original);
-  });
+  for (const flag of settings[work]) setFlagsFromString(flag);
 }

@@ -38,7 +38,6 @@ const configuration = [
   'viz/tsconfig.json',
   'viz/tsconfig.worker.json',
   'cli/vite.config.ts',
-  'cli/startFiles.config.ts',
   'viz/oneFile.config.ts',
   'viz/vite.config.ts',
   'test/tsconfig.json',

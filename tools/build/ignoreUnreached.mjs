@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
 const CODE = /\.c?[jt]s$/;
-/** In any quotes, and not only after `import`: threads and the parts of the command are loaded in other ways. */
+/** In any quotes, and not only after `import`: threads are loaded in other ways. */
 const RELATIVE_PATH = /(?<=['"`])\.\.?\/[\w./-]+\.c?[jt]s(?=['"`])/g;
 
 const pathsIn = (field) => (typeof field === 'string' ? [field] : Object.values(field).flatMap(pathsIn));
@@ -30,10 +30,9 @@ function writeLists(folder, reached) {
   writeFileSync(`${folder}/.npmignore`, lines.join(''));
 }
 
-/** @param others - Entries that `package.json` does not name. */
-export function ignoreUnreached(...others) {
+export function ignoreUnreached() {
   const { exports, bin, files } = JSON.parse(readFileSync('package.json', 'utf8'));
-  const reached = reachedFrom(pathsIn([exports, bin, others]).filter((path) => CODE.test(path)));
+  const reached = reachedFrom(pathsIn([exports, bin]).filter((path) => CODE.test(path)));
   // The page is served as a whole.
   for (const folder of files) if (/^dist\/(?!page$)/.test(folder)) writeLists(folder, reached);
 }

@@ -1,12 +1,13 @@
 /** An error of the disk hides no failure, and no text names a file that was not saved. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { requireInvariant } from '../../../cli/entries/invariants/invariant.ts';
 import { always, assertHolds } from '../../../cli/entries/test.ts';
 import { linesIn } from '../../cli/results.ts';
-import { folderWith, repository } from '../../cli/terminal.ts';
+import { binary } from '../../cli/host.ts';
+import { folderWith } from '../../cli/terminal.ts';
 import { client } from '../../search/execHost.ts';
 import { fillDisk, isPosix } from '../../support/system.ts';
 import { zablab } from './withCode.ts';
@@ -121,12 +122,8 @@ it('a test throws its failure, then the error', async () => {
   await expect(requireInvariant('no', { story: 'one-write', claim }, 'a.test.js')).rejects.toThrow(message);
 }, 60_000);
 
-it.runIf(isPosix)('the launcher leaves no partial cache', () => {
-  const { path } = laboratory();
-  const [from, bin] = [join(repository, 'dist/bin'), join(path, 'bin')];
-  cpSync(from, bin, { recursive: true, filter: (name) => name === from || /\.c?js$/.test(name) });
-  const before = readdirSync(bin);
+it.runIf(isPosix)('the command works without room for its compile cache', () => {
+  const env = { ...process.env, NODE_COMPILE_CACHE: join(laboratory().path, 'cache') };
   const script = 'ulimit -f 0; exec "$0" "$1" no-such-command';
-  const { status } = spawnSync('sh', ['-c', script, process.execPath, join(bin, 'main.cjs')]);
-  expect([status, readdirSync(bin)]).toEqual([2, before]);
+  expect(spawnSync('sh', ['-c', script, process.execPath, binary], { env }).status).toBe(2);
 });

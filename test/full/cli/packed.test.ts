@@ -63,8 +63,8 @@ it('the package contains the file of each built-in story', () => {
 });
 
 it('the package contains the page and its server', () => {
-  expect(paths).toEqual(expect.arrayContaining(['dist/page/index.html', 'dist/bin/main.js']));
-  expect(paths).toContainEqual(expect.stringMatching(/^dist\/bin\/view\..*\.part\.js$/));
+  expect(paths).toEqual(expect.arrayContaining(['dist/page/index.html', 'dist/bin/main.cjs']));
+  expect(paths).toContainEqual(expect.stringMatching(/^dist\/bin\/command\.view\..*\.cjs$/));
   expect(paths.filter((path) => /^dist\/page\/assets\/.*\.(js|css)$/.test(path)).length).toBeGreaterThan(1);
   const { dependencies } = JSON.parse(readFileSync(join(repository, 'package.json'), 'utf8')) as {
     readonly dependencies: Readonly<Record<string, string>>;
@@ -110,7 +110,6 @@ it('of the bundles, the package has exactly those that it names', () => {
   const isCode = (path: string) => /^dist\/bin\/.*\.c?js$/.test(path);
   const packed = paths.filter(isCode);
   const named = new Set([
-    'dist/bin/main.js',
     ...entries,
     ...packed.flatMap((path) =>
       [...textOf(path).matchAll(/['"`](?:\.|\.\.\/bin)\/([\w.-]+)/g)].map(([, name]) => `dist/bin/${name}`),

@@ -97,7 +97,7 @@ it.each(['SIGINT', 'SIGKILL'] as const)('no server outlives %s', async (signal) 
     [binary, 'conform', 'five-elections', 'fresh-five', '--real', DEBIAN, '--junit', `${signal}.xml`],
     {
       cwd: folder.path,
-      env: { ...process.env, TMPDIR: temporary },
+      env: { ...process.env, TMPDIR: temporary, NODE_DISABLE_COMPILE_CACHE: '1' },
       stdio: 'ignore',
     },
   );
@@ -126,7 +126,7 @@ it('Ctrl-C keeps the results so far', async () => {
 it('no folder outlives a Ctrl-C that is held down', async () => {
   const temporary = join(folder.path, 'held');
   mkdirSync(temporary);
-  const env = { ...process.env, TMPDIR: temporary };
+  const env = { ...process.env, TMPDIR: temporary, NODE_DISABLE_COMPILE_CACHE: '1' };
   const child = spawn(process.execPath, [binary, 'conform', 'five-elections', '--real', DEBIAN], {
     env,
     stdio: 'ignore',

@@ -1,4 +1,5 @@
 /** `zablab worker`: runs what `zablab fuzz --queue` distributes, until it is stopped. */
+import { availableParallelism } from 'node:os';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { OptionsOf } from '../../arguments/declaration.ts';
@@ -19,7 +20,7 @@ import {
 import { faultOf } from '../../search/fuzzChunk.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { type ChunkResult, newStop, requestStop } from '../../search/fuzzTask.ts';
-import { defaultWorkers, startPool, type WorkerPool } from '../../search/pool.ts';
+import { startPool, type WorkerPool } from '../../search/pool.ts';
 import { workerCommand } from './declaration.ts';
 import { workerMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
@@ -44,7 +45,7 @@ export async function worker(
   const address = redisAddress(queue, io.env);
   if (address === null) throw new InputError(workerMessage('wrong.queueForgotten'));
   const build = BUILD;
-  const concurrency = valuesOf(workerCommand.options, { workers }).workers ?? defaultWorkers();
+  const concurrency = valuesOf(workerCommand.options, { workers }).workers ?? availableParallelism();
   const packages = await loadPackages();
   const connection = await connect(address, packages, Number.POSITIVE_INFINITY, context);
   const pool = startPool(concurrency);

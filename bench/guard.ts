@@ -2,7 +2,7 @@
  * `npm run bench:guard`: a short part of the benchmark, compared with recorded values. CI prints the table. It fails for no timing: machines
  * and neighbours differ, so a row that is much slower is a reason to run `npm run bench`, and no proof.
  */
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { fuzzCase } from '../api/library.ts';
 import { seedOfCase } from '../search/fuzz/fuzzCase.ts';
 import { measureInTurns, type Subject } from './measure.ts';
@@ -90,12 +90,12 @@ const rates = measureInTurns(
   ROUNDS,
 );
 
-console.log(pc.bold('Speed: how many events of a bare loop take as long'));
+console.log(styleText('bold', 'Speed: how many events of a bare loop take as long'));
 console.log(`${'now'.padStart(WIDTH)}${'recorded'.padStart(WIDTH)}`);
 for (const [name, title] of Object.entries(TITLES) as [Name, string][]) {
   const now = Math.max(...rates.bare) / Math.max(...rates[name]);
   const recorded = RECORDED[name];
-  const note = now > SLOW * recorded ? pc.yellow('  slower: see npm run bench') : '';
+  const note = now > SLOW * recorded ? styleText('yellow', '  slower: see npm run bench') : '';
   console.log(`${text(now)}${text(recorded)}  ${title}${note}`);
 }
 

@@ -7,7 +7,7 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import type { Row, SectionReport } from './row.ts';
 import { refuse, SCALE, scaleOption, scaleVariable } from './scale.ts';
 import { type Section, sections } from './sections.ts';
@@ -52,7 +52,7 @@ function report(wanted: readonly Section[], jsonFile: string | undefined): void 
   const { version } = process;
   const cores = availableParallelism();
   console.log(
-    `Node ${version}, ${cores} cores. CPU time, medians of interleaved rounds, ${pc.dim('min – max')}.`,
+    `Node ${version}, ${cores} cores. CPU time, medians of interleaved rounds, ${styleText('dim', 'min – max')}.`,
   );
   if (SCALE < 1) console.log(`Each size is ${SCALE} of what its title says, so no target applies.`);
   // Such a scale only shows that the sections work, and most of its time would go to loading the simulator for each.

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { sharesOf } from './shares.ts';
 import { sections } from './sections.ts';
 
@@ -30,7 +30,7 @@ session.disconnect();
 
 const file = `${section.name}.cpuprofile`;
 writeFileSync(file, JSON.stringify(profile));
-console.log(pc.bold(section.title));
+console.log(styleText('bold', section.title));
 for (const [part, share] of sharesOf(profile))
   if (share >= SHARE_MIN) console.log(`${(100 * share).toFixed(1).padStart(6)} %  ${part}`);
 console.log(`\n${file} has the whole profile.`);

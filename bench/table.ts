@@ -1,5 +1,5 @@
 /** The report as text for a terminal: a heading a section, a line a row. */
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import { isHit, type Row, type SectionReport } from './row.ts';
 
 const WHAT_WIDTH = 54;
@@ -7,13 +7,13 @@ const VALUE_WIDTH = 9;
 const SPREAD_WIDTH = 17;
 const UNIT_WIDTH = 13;
 
-export const heading = (title: string): string => `\n${pc.bold(title)}`;
+export const heading = (title: string): string => `\n${styleText('bold', title)}`;
 
 export function line(row: Row): string {
   const { what, unit, median, min, max } = row;
   const spread = `${number(min)} – ${number(max)}`;
-  const value = pc.bold(number(median).padStart(VALUE_WIDTH));
-  return `  ${what.padEnd(WHAT_WIDTH)}${value} ${unit.padEnd(UNIT_WIDTH)}${pc.dim(spread.padStart(SPREAD_WIDTH))}  ${verdict(row)}`.trimEnd();
+  const value = styleText('bold', number(median).padStart(VALUE_WIDTH));
+  return `  ${what.padEnd(WHAT_WIDTH)}${value} ${unit.padEnd(UNIT_WIDTH)}${styleText('dim', spread.padStart(SPREAD_WIDTH))}  ${verdict(row)}`.trimEnd();
 }
 
 export function summary(reports: readonly SectionReport[]): string {
@@ -26,8 +26,8 @@ function verdict(row: Row): string {
   if (target === null) return '';
   const sign = target.comparison === 'atLeast' ? '≥' : '≤';
   return isHit(row) === true
-    ? `${sign} ${target.value}  ${pc.green('✓ hit')}`
-    : `${sign} ${target.value}  ${pc.yellow('✗ missed')}`;
+    ? `${sign} ${target.value}  ${styleText('green', '✓ hit')}`
+    : `${sign} ${target.value}  ${styleText('yellow', '✗ missed')}`;
 }
 
 /** @returns Three significant digits. */

@@ -40,7 +40,7 @@ export function contextOf(io: Io, language: Language): Context {
     reported: new Set(),
     text: (message) => tell(message, language),
     explainTerms: language === 'zh-CN' ? termExplainer() : (text) => text,
-    paint: (output) => paintFor(output, io.env),
+    paint: paintFor,
   };
 }
 

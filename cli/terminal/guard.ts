@@ -52,6 +52,10 @@ class GuardedOutput implements Output {
     return this.output.narrowColumns;
   }
 
+  get styleText(): Output['styleText'] {
+    return this.output.styleText;
+  }
+
   readonly unread = (): number => this.output.unread?.() ?? 0;
 
   write(text: string): void {

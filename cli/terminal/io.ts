@@ -1,4 +1,5 @@
 /** What the command line needs from its process, so that tests can replace it. */
+import { type InspectColor, styleText } from 'node:util';
 import { EXIT, type InputError } from './errors.ts';
 import type { CliMessage } from './language/message.ts';
 
@@ -10,6 +11,8 @@ export interface Output {
   /** The real width of a terminal that is too narrow for the layout. */
   readonly narrowColumns?: number | undefined;
   write(text: string): void;
+  /** `util.styleText` for this stream, which heeds NO_COLOR and FORCE_COLOR. An output without it has no colours. */
+  readonly styleText?: ((style: InspectColor, text: string) => string) | undefined;
   /** How many bytes wait for a reader. */
   readonly unread?: () => number;
 }
@@ -99,6 +102,7 @@ function outputOf(stream: NodeJS.WriteStream, onBroken: (code: string) => void):
     write: (text) => {
       if (!isClosed) stream.write(text);
     },
+    styleText: (style, text) => styleText(style, text, { stream }),
     unread: () => stream.writableLength,
   };
 }

@@ -1,34 +1,39 @@
-/** Colours, if the stream is a terminal that supports them. No information is conveyed by colour alone. */
-import pc from 'picocolors';
+/** Colours, where Node finds that the stream shows them. No information is conveyed by colour alone. */
 import { sealed } from './guard.ts';
-import type { Io, Output } from './io.ts';
+import type { Output } from './io.ts';
 
-export type Paint = ReturnType<typeof pc.createColors>;
+const STYLES = [
+  'bold',
+  'dim',
+  'red',
+  'green',
+  'yellow',
+  'blue',
+  'magenta',
+  'cyan',
+  'greenBright',
+  'yellowBright',
+  'blueBright',
+  'magentaBright',
+  'cyanBright',
+] as const;
 
-/** NO_COLOR turns colours off, FORCE_COLOR turns them on; by default only terminals get them. */
-export function paintFor(output: Output, env: Io['env']): Paint {
-  return wantsColour(output, env) ? (colours ??= sealedColours()) : pc.createColors(false);
+type Style = (typeof STYLES)[number];
+
+export interface Paint extends Readonly<Record<Style, (text: string) => string>> {
+  readonly isColorSupported: boolean;
 }
-
-let colours: Paint | undefined;
 
 /** Only these colours reach the terminal; those in the text that is painted do not. */
-function sealedColours(): Paint {
-  const entries = Object.entries(pc.createColors(true)).map(([name, style]: [string, unknown]) => {
-    if (typeof style !== 'function') return [name, style];
-    const [open = '', close = ''] = sealed((style as Paint['red'])('|')).split('|');
+export function paintFor({ styleText }: Pick<Output, 'styleText'>): Paint {
+  const painter = (style: Style): Paint[Style] => {
+    const [open = '', close = ''] = sealed(styleText?.(style, '|') ?? '|').split('|');
     // Bold and dim have the same end.
-    const again = name === 'bold' || name === 'dim' ? close + open : open;
-    return [name, (text: unknown) => open + String(text).replaceAll(close, again) + close];
-  });
-  return Object.fromEntries(entries) as Paint;
-}
-
-function wantsColour(output: Output, env: Io['env']): boolean {
-  if ((env['NO_COLOR'] ?? '') !== '') return false;
-  const forced = env['FORCE_COLOR'] ?? '';
-  if (forced !== '') return forced !== '0';
-  return output.isTTY && env['TERM'] !== 'dumb';
+    const again = style === 'bold' || style === 'dim' ? close + open : open;
+    return (text) => (open === '' ? text : open + text.replaceAll(close, again) + close);
+  };
+  const painters = Object.fromEntries(STYLES.map((style) => [style, painter(style)]));
+  return { ...(painters as Pick<Paint, Style>), isColorSupported: painter('bold')('') !== '' };
 }
 
 /** The colour of a server. Red and bold are not used, because they have a meaning. */

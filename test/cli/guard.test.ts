@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { type Context, contextOf, printJson } from '../../cli/terminal/context.ts';
 import { Progress } from '../../cli/terminal/progress.ts';
+import { inColour } from './host.ts';
 import { folderWith, repository, zablab } from './terminal.ts';
 
 function printed(env: Record<string, string>, print: (context: Context) => void): string {
@@ -11,7 +12,7 @@ function printed(env: Record<string, string>, print: (context: Context) => void)
   const write = (text: string): void => {
     all += text;
   };
-  const output = { isTTY: true, columns: 80, write };
+  const output = { isTTY: true, columns: 80, write, ...inColour };
   print(
     contextOf({ stdout: output, stderr: output, env, directory: '.', onInterrupt: () => () => {} }, 'en'),
   );

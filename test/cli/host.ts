@@ -6,7 +6,8 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { Io } from '../../cli/terminal/io.ts';
+import { styleText } from 'node:util';
+import type { Io, Output } from '../../cli/terminal/io.ts';
 
 /** The function that the command calls. */
 export type Program = (argv: readonly string[], io: Io) => Promise<number>;
@@ -32,6 +33,10 @@ export interface Terminal {
   readonly interruptsAfter?: RegExp;
 }
 
+export const inColour: Pick<Output, 'styleText'> = {
+  styleText: (style, text) => styleText(style, text, { validateStream: false }),
+};
+
 /**
  * Types `zablab` and these words, in this process. @param program - From source or from the built package.
  */
@@ -56,6 +61,7 @@ export async function answerOf(
   const code = await program(argv, {
     stdout: {
       isTTY,
+      ...(isTTY && inColour),
       columns,
       write: (text) => {
         onOut?.(text);
@@ -65,6 +71,7 @@ export async function answerOf(
     },
     stderr: {
       isTTY: isErrorTTY,
+      ...(isErrorTTY && inColour),
       columns,
       write: (text) => {
         err += text;

@@ -248,7 +248,7 @@ describe('npm start', () => {
   });
 
   it('in a terminal, serves the page until interrupted', async () => {
-    const { io, written } = hostOf({ isTTY: true, env: { NO_COLOR: '1' } });
+    const { io, written } = hostOf({ isTTY: true });
     expect(await runAndView([], io)).toBe(0);
     expect(written.out).toContain('3 is LEADING');
     expect(written.out).toMatch(/\n\nhttp:\/\/127\.0\.0\.1:\d+\/article\.html\nOpen this address .*\n\n$/);
@@ -258,7 +258,7 @@ describe('npm start', () => {
     for (const isTTY of [true, false]) {
       const { io, written } = hostOf({
         isTTY,
-        env: { NO_COLOR: '1', ZABLAB_PAGE: 'https://example.org/zablab/' },
+        env: { ZABLAB_PAGE: 'https://example.org/zablab/' },
       });
       expect(await runAndView(['--lang', 'zh-CN'], io)).toBe(0);
       expect(written.out.endsWith('\n\nhttps://example.org/zablab/article.zh-CN.html\n')).toBe(true);

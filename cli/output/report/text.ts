@@ -52,7 +52,7 @@ export const layoutOf = (output: Context['io']['stdout'], context: Context, isDe
 
 const PLAIN: Layout = {
   columns: COLUMNS_MAX,
-  paint: paintFor({ isTTY: false, columns: COLUMNS_MAX, write: () => {} }, {}),
+  paint: paintFor({}),
 };
 
 /**

@@ -6,6 +6,7 @@ import { VERSION } from '../../../scenarios/run/version.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { oneIn } from '../../support/amount.ts';
+import { zablabProcess } from '../../cli/host.ts';
 import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 import { canLink } from '../../support/system.ts';
 
@@ -105,18 +106,30 @@ describe('zablab run', () => {
   });
 
   it('prints colours only to terminals that support them', async () => {
-    const terminal = { isTTY: true };
-    const { out } = await zablab(['run', 'fresh-five'], terminal);
+    const { out } = await zablab(['run', 'fresh-five'], { isTTY: true });
     expect(out).toContain('\u001b[');
-    expect((await zablab(['run', 'fresh-five'], { ...terminal, env: { NO_COLOR: '1' } })).out).not.toContain(
-      '\u001b',
-    );
-    expect((await zablab(['run', 'fresh-five'], { ...terminal, env: { TERM: 'dumb' } })).out).not.toContain(
-      '\u001b',
-    );
-    expect((await zablab(['run', 'fresh-five'], { env: { FORCE_COLOR: '1' } })).out).toContain('\u001b[');
     // oxlint-disable-next-line no-control-regex -- colours are made of escape characters
     expect(out.replace(/\u001b\[\d+m/g, '')).toBe((await zablab(['run', 'fresh-five'])).out);
+  });
+
+  it.each([
+    ['a terminal', true, {}, true],
+    ['a terminal with NO_COLOR', true, { NO_COLOR: '1' }, false],
+    ['a dumb terminal', true, { TERM: 'dumb' }, false],
+    ['a terminal with FORCE_COLOR=0', true, { FORCE_COLOR: '0' }, false],
+    ['a pipe', false, {}, false],
+    ['a pipe with FORCE_COLOR', false, { FORCE_COLOR: '1' }, true],
+  ])('asks Node whether %s shows colours', async (_what, isTerminal, variables, hasColours) => {
+    const asTerminal = `import { WriteStream } from "node:tty";
+      Object.assign(process.stdout, { isTTY: true, getColorDepth: WriteStream.prototype.getColorDepth });`;
+    const { out } = await zablabProcess(['run', 'fresh-five'], {
+      NO_COLOR: undefined,
+      TERM: 'xterm',
+      ...(isTerminal && { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(asTerminal)}` }),
+      ...variables,
+    });
+    expect(out).toContain('digest');
+    expect(out.includes('\u001b[')).toBe(hasColours);
   });
 
   it('--detail prints more lines, and lists what the summary counts', async () => {

@@ -1,6 +1,6 @@
-/** The identity that `user:password` proves. Source: FIPS 180-4 (SHA-1), RFC 4648 (base64). */
+/** The identity that `user:password` proves. Source: FIPS 180-4 (SHA-1). */
+import { base64 } from '../../../sim/data/base64.ts';
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const CONSTANTS = [0x5a827999, 0x6ed9eba1, 0x8f1bbcdc, 0xca62c1d6] as const;
 
 type Five = [number, number, number, number, number];
@@ -39,7 +39,6 @@ function sha1(bytes: string): Five {
 export function userProvedBy(credentials: string, form: { readonly isDigested?: true } = {}): string | null {
   if (!/^[ -~]*$/.test(credentials)) return null;
   if (form.isDigested === true) return credentials;
-  const bits = sha1(credentials).map((word) => word.toString(2).padStart(32, '0'));
-  const letters = `${bits.join('')}00`.replace(/.{6}/g, (six) => ALPHABET.charAt(Number.parseInt(six, 2)));
-  return `${credentials.replace(/:.*/, '')}:${letters}=`;
+  const bytes = sha1(credentials).flatMap((word) => [24, 16, 8, 0].map((shift) => (word >>> shift) & 255));
+  return `${credentials.replace(/:.*/, '')}:${base64(String.fromCharCode(...bytes))}`;
 }

@@ -8,7 +8,8 @@ import { type Identity, SUPERUSER } from './identity.ts';
 import { identitiesInOrder } from './hashOrder.ts';
 import type { AuthRequest } from './request.ts';
 import type { ServiceSettings } from './serviceRules.ts';
-import { base64, sha1 } from './sha1.ts';
+import { base64 } from '../../../sim/data/base64.ts';
+import { sha1 } from './sha1.ts';
 
 /** @returns The identities of the connection afterwards; null if clients cannot use the scheme: the connection ends. */
 export function authenticate(

@@ -13,7 +13,8 @@ import { pathMistake, sequentialPathMistake } from '../../../model/znodes/reques
 import { unimplemented } from '../../../model/znodes/requests/reply.ts';
 import type { CreateRequest, PartRequest, WriteRequest } from '../../../model/znodes/requests/request.ts';
 import { serviceRulesOf } from '../../../model/znodes/requests/serviceRules.ts';
-import { base64, sha1 } from '../../../model/znodes/requests/sha1.ts';
+import { base64 } from '../../../sim/data/base64.ts';
+import { sha1 } from '../../../model/znodes/requests/sha1.ts';
 import { applyTransaction } from '../../../model/znodes/tree/applyTransaction.ts';
 import type { Release } from '../../../model/release.ts';
 import type { Acl } from '../../../model/znodes/tree/znode.ts';

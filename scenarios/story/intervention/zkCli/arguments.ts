@@ -3,7 +3,7 @@ import type { Bytes } from '../../../../model/index.ts';
 import { bytesOf } from '../../../../model/znodes/wire/utf8.ts';
 import { ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 import { clip } from '../../syntax/time.ts';
-import { fromBase64Url } from '../../link/base64Url.ts';
+import { unlessThrown } from '../../../../sim/data/thrown.ts';
 import { CommandError, refuseSurplus, type Typed } from './parse.ts';
 
 const TTL_MS_MAX = 1_099_511_627_775;
@@ -28,7 +28,7 @@ export function versionOf(typed: Typed, last: string | undefined): number {
 /** @returns The data of `set`. */
 export function dataOf({ arguments: [, text = ''], has }: Typed): Bytes {
   if (!has('b') || text === '') return bytesOf(text);
-  const bytes = fromBase64Url(text.replace(/==?$/, '').replaceAll('+', '-').replaceAll('/', '_'));
+  const bytes = unlessThrown(SyntaxError, () => Uint8Array.fromBase64(text));
   if (bytes === null)
     throw new ScenarioError([], { id: 'intervention.base64', params: { found: clip(text) } });
   return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');

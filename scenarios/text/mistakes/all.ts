@@ -2,7 +2,6 @@
 import { capsulesInEnglish } from './capsules.ts';
 import type { Catalogue } from '../catalogue.ts';
 import { clientFaultErrorsInEnglish } from './clientFaults.ts';
-import { conformityInEnglish } from './conformity.ts';
 import { errorsInEnglish } from './errors.ts';
 import { filesInEnglish } from './files.ts';
 import { historyInEnglish } from './history.ts';
@@ -16,7 +15,6 @@ export const mistakesInEnglish = {
   ...errorsInEnglish,
   ...storyErrorsInEnglish,
   ...zooCfgInEnglish,
-  ...conformityInEnglish,
   ...capsulesInEnglish,
   ...filesInEnglish,
   ...recordedInEnglish,

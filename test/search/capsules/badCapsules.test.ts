@@ -31,7 +31,7 @@ const bad: Readonly<Record<string, readonly [string | Uint8Array, RegExp]>> = {
     new Uint8Array([0x1f, 0x8b, 0xff, 0xfe]),
     /^a\.zsim: expected a capsule, found a file that is not UTF-8 text/u,
   ],
-  'another format': ['zablab: 1\n', /^a\.zsim:1:1: this is not JSON: expected a value, found "z"/u],
+  'another format': ['zablab: 1\n', /^a\.zsim:1:1: this is not JSON: Unexpected token$/u],
   'a story': [
     '{"zablab":1,"ensemble":{"servers":3},"steps":[]}',
     /^a\.zsim:1:1: expected a capsule, found a story/u,
@@ -96,7 +96,7 @@ describe('a file that is not a capsule', () => {
   it('cut off anywhere, gives one line with its place', () => {
     for (let length = 1; length < good.length - 2; length += 97) {
       const line = lineOf(() => readCapsule(good.slice(0, length)));
-      expect(line).toMatch(/^a\.zsim:\d+:\d+: this is not JSON: expected .*, found the end of the file$/u);
+      expect(line).toMatch(/^a\.zsim:\d+:\d+: this is not JSON: it ends too early$/u);
     }
   });
 

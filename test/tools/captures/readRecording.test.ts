@@ -36,18 +36,20 @@ const withChange = (change: (raw: RawRecording) => void): string => {
 const first = <Value>(values: readonly Value[]): Value => values[0] as Value;
 
 const notJson: readonly (readonly [text: string, column: number, expected: RegExp])[] = [
-  ['{"case": "x", "kind": }', 23, /expected a value, found "}"/],
-  ['{"case": "x"', 13, /expected a comma, or "}", found the end of the line/],
-  ['{"case" "x"}', 9, /expected a colon/],
-  ['{"case": 01}', 11, /expected a comma, or "}"/],
-  ['{case: 1}', 2, /expected a key in double quotes, or "}"/],
-  ['{"a": 1,}', 9, /expected a key in double quotes, found "}"/],
-  ['[1, 2,]', 7, /expected a value, found "]"/],
-  ['{"a": "b', 9, /expected the rest of this text and a closing double quote, found the end of the line$/],
-  ['{"a": "\\x"}', 9, /expected the rest of this text and a closing double quote, found "x"$/],
-  ['{} {}', 4, /expected the end of the line/],
-  ['not JSON', 1, /expected a value, found "n"/],
-  ['['.repeat(1_000_000), 1_000_001, /expected a value/],
+  ['{"case": "x", "kind": }', 23, /Unexpected token$/],
+  ['{"case": "x"', 13, /it ends too early$/],
+  ['{"case" "x"}', 9, /Expected ':'/],
+  ['{"case": 01}', 11, /Unexpected number$/],
+  ['{case: 1}', 2, /Expected property name or '}'$/],
+  ['{"a": 1,}', 9, /Expected double-quoted property name$/],
+  ['[1, 2,]', 7, /Unexpected token$/],
+  ['{"a": "b', 9, /it ends too early$/],
+  ['{"a": "\\x"}', 9, /Bad escaped character$/],
+  ['{} {}', 4, /Unexpected non-whitespace character after JSON$/],
+  ['zablab: 3', 1, /Unexpected token$/],
+  ['{"a": "aaaa", "password": aSecret, "b": "more of the line"}', 27, /JSON: Unexpected token$/],
+  ['{"a": "at position 3", "b": \u001b[2J, "c": "more of the line"}', 29, /JSON: Unexpected token$/],
+  ['['.repeat(1_000_000), 1_000_001, /it ends too early$/],
 ];
 
 const notARecording: readonly (readonly [what: string, text: string, line: RegExp])[] = [
@@ -155,10 +157,8 @@ describe('an invalid recording', () => {
     it(`${text.slice(0, 24)} is not JSON: the mistake is in column ${column}`, () => {
       const mistake = mistakeIn(text);
       const { position, problem } = mistake;
-      expect({ position, id: problem.id }).toEqual({
-        position: { line: 7, column },
-        id: 'recording.notJson',
-      });
+      expect(position).toEqual({ line: 7, column });
+      expect(problem).toMatchObject({ id: column > text.length ? 'json.cutOff' : 'json.syntax' });
       expect(lineOf(mistake, 'en')).toMatch(expected);
     });
   }

@@ -2,7 +2,6 @@
 import { capsulesInChinese } from './capsules.ts';
 import type { Translation } from '../../catalogue.ts';
 import { clientFaultErrorsInChinese } from './clientFaults.ts';
-import { conformityInChinese } from './conformity.ts';
 import { errorsInChinese } from './errors.ts';
 import { filesInChinese } from './files.ts';
 import { historyInChinese } from './history.ts';
@@ -18,7 +17,6 @@ export const mistakesInChinese: Translation<typeof mistakesInEnglish> = {
   ...errorsInChinese,
   ...storyErrorsInChinese,
   ...zooCfgInChinese,
-  ...conformityInChinese,
   ...capsulesInChinese,
   ...filesInChinese,
   ...recordedInChinese,

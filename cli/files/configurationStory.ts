@@ -21,9 +21,8 @@ import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../apps/diagnose/logs/timeline.ts';
 import { InputError, inputErrorText, StoryFileError } from '../terminal/errors.ts';
 import { type Changes, keyAndValue, settingsOf } from './changes.ts';
-import { asText, chunksOf, type InputFile, openFile, readWith } from './inputFile.ts';
+import { chunksOf, type InputFile, openFile, readWith } from './inputFile.ts';
 import { joinShown } from '../terminal/oneLine.ts';
-import { encodingOf } from '../../scenarios/story/syntax/fileKinds.ts';
 import type { ReadFile } from '../../apps/diagnose/configuration/stepFiles.ts';
 import type { Place } from './files.ts';
 import type { Language } from '../../scenarios/text/language.ts';
@@ -34,6 +33,7 @@ import { applySettings } from '../../scenarios/story/settings.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { tellWarning } from '../../scenarios/text/mistakes/tellError.ts';
+import { asText, hasByteOrderMark, isUtf16 } from '../../scenarios/story/syntax/decode.ts';
 
 export interface Configuration extends ReadFile {
   /** @returns What is doubtful about the files, one line each. @param keys - `all`: of a live ensemble, which follows more settings and judges none; `judged`: without the notices, which it prints itself; `none`: of a rollout, in which only changed keys matter. */
@@ -180,8 +180,8 @@ function refusalOf(
 function isUnreadableForJava({ path }: InputFile): boolean {
   if (!/\.(?:cfg|properties)$/.test(path) || statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
     return false;
-  const [first] = chunksOf(path, path);
-  return /^(?:\xff\xfe|\xfe\xff|\xef\xbb\xbf\w)/.test(first?.toString('latin1', 0, 4) ?? '');
+  const [first = Buffer.alloc(0)] = chunksOf(path, path);
+  return isUtf16(first) || (hasByteOrderMark(first) && /^\w/.test(asText(first)));
 }
 
 /** @returns What configuration files add to logs; nothing without any. */
@@ -213,8 +213,8 @@ function textsOf(files: readonly InputFile[]): readonly [readonly TextFile[], Be
       files[0]?.place?.usedFiles?.push({ path: found, shown: name, option: null });
       const bytes = readFileSync(found);
       // A server reads the byte order mark of a myid as a part of the number.
-      const decoder = new TextDecoder(encodingOf(bytes), { ignoreBOM: path.endsWith('myid') });
-      return { name, text: decoder.decode(bytes) };
+      const mark = path.endsWith('myid') && hasByteOrderMark(bytes) ? '\uFEFF' : '';
+      return { name, text: mark + asText(bytes) };
     } catch {
       return null; // The reader says which file to pass.
     }

@@ -7,7 +7,6 @@ import { type Place, useFile } from './files.ts';
 import {
   BEGINNING_BYTES,
   commandFor,
-  encodingOf,
   type FileKind,
   type FileKinds,
   fileKinds,
@@ -18,6 +17,7 @@ import {
   kindOf,
 } from '../../scenarios/story/syntax/fileKinds.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { asText, isUtf16 } from '../../scenarios/story/syntax/decode.ts';
 
 export interface InputFile {
   readonly kind: FileKind;
@@ -32,7 +32,7 @@ export interface InputFile {
   readonly unknownAmong?: FileKinds;
   /** Notes the files that this one names. */
   readonly place?: Place;
-  /** The content, unpacked and in UTF-8. */
+  /** The content, unpacked. */
   readonly chunks: () => Iterable<Buffer>;
 }
 
@@ -51,11 +51,11 @@ export function openFile(word: string, takes: FileKinds, place: Place): InputFil
   const isWhole = isLink(word) || existsSync(resolve(directory, word));
   const [, shown = word, part] = isWhole ? [] : (/^(.+)#([\p{L}\w-]+)$/su.exec(word) ?? []);
   const path = resolve(directory, shown);
-  const content = isLink(word) ? Buffer.from(word) : convertedContent(path, shown);
+  const content = isLink(word) ? Buffer.from(word) : unpackedContent(path, shown);
   useFile(shown, null, place);
   const chunks = () => (content === null ? chunksOf(path, shown) : [content]);
-  const [first] = chunks();
-  const beginning = new TextDecoder().decode(first?.subarray(0, BEGINNING_BYTES));
+  const [first = Buffer.alloc(0)] = chunks();
+  const beginning = asText(first.subarray(0, BEGINNING_BYTES));
   const kind = kindOf(shown, beginning, takes);
   if (!takes.includes(kind)) throw wrongKind(word, kind, takes);
   const isUnknown =
@@ -73,7 +73,7 @@ export function openFile(word: string, takes: FileKinds, place: Place): InputFil
   if (part !== undefined && (kind !== 'recording' || !/^\d{1,7}$/.test(part)))
     throw new InputError({ id: 'wrong.noFile', params: { path: word } });
   // Node loads a program itself.
-  if (kind === 'program' && (content !== null || !fileKinds.program.extension.test(shown)))
+  if (kind === 'program' && (content !== null || isUtf16(first) || !fileKinds.program.extension.test(shown)))
     throw new InputError({ id: 'wrong.programFile', params: { path: shown } });
   return { ...file, part: part === undefined ? undefined : Number(part) };
 }
@@ -109,24 +109,17 @@ export function reading<Result>(shown: string, read: () => Result): Result {
   }
 }
 
-/** Without a byte order mark. */
-export const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
-
-const isUtf16 = (bytes: Buffer): boolean => encodingOf(bytes) !== 'utf-8';
-
 /** @returns Null for a plain file, which is read when it is needed. A pipe can be read only once, so that is done here. */
-export function convertedContent(path: string, shown: string): Buffer | null {
+export function unpackedContent(path: string, shown: string): Buffer | null {
   const stats = existsSync(path) ? statSync(path) : null;
   if (stats?.isFile() === true) {
     const [first] = chunksOf(path, shown);
-    if (first === undefined || !(isGzip(first) || isUtf16(first))) return null;
+    if (first === undefined || !isGzip(first)) return null;
   }
   const bytesMax = stats?.isCharacterDevice() === true ? DEVICE_BYTES_MAX : BYTES_MAX;
   const stored = joined(chunksOf(path, shown), shown, bytesMax);
   if (stored.length > bytesMax) throw tooLarge(shown, bytesMax);
-  const bytes = isGzip(stored) ? unzipped(stored, shown) : stored;
-  if (!isUtf16(bytes) || bytes.length % 2 !== 0) return bytes;
-  return Buffer.from((bytes[0] === 0xfe ? bytes.swap16() : bytes).toString('utf16le', 2));
+  return isGzip(stored) ? unzipped(stored, shown) : stored;
 }
 
 /** For all files, since each chunk is copied before another is read. A data directory may have thousands of small logs. */

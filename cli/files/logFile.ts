@@ -7,13 +7,13 @@ import { LogReader, type ReadLog } from '../../apps/diagnose/logs/logReader.ts';
 import { InputError } from '../terminal/errors.ts';
 import {
   BEGINNING_BYTES,
-  encodingOf,
   type FileKind,
   isGzip,
   kindByContent,
 } from '../../scenarios/story/syntax/fileKinds.ts';
 import { type Place, useFile } from './files.ts';
 import { readError } from './inputFile.ts';
+import { asText, streamDecoder } from '../../scenarios/story/syntax/decode.ts';
 
 /** The beginning of a file decides its kind. A pipe can be read only once, so the rest comes from the same stream. */
 export interface OpenStream {
@@ -44,7 +44,7 @@ export async function openStream(word: string, place: Place): Promise<OpenStream
   const { first, chunks } = isGzip(stored.first)
     ? await peeked(guarded(unzipped(stored.chunks), shown))
     : stored;
-  const beginning = decoderFor(first)(first.subarray(0, BEGINNING_BYTES));
+  const beginning = asText(first.subarray(0, BEGINNING_BYTES));
   const close = async (): Promise<void> => {
     if (!source.closed) await new Promise((closed) => source.once('close', closed).destroy());
   };
@@ -89,20 +89,11 @@ async function peeked(
   return { first, chunks: all() };
 }
 
-/** All that the reader looks for is ASCII, so bytes need no decoding, unless PowerShell has saved them as UTF-16. */
-function decoderFor(first: Buffer): (bytes: Buffer) => string {
-  const encoding = encodingOf(first);
-  if (encoding === 'utf-8') return (bytes) => bytes.toString('latin1');
-  const decoder = new TextDecoder(encoding);
-  return (bytes) => decoder.decode(bytes, { stream: true });
-}
-
 /** @throws InputError if nothing in it is ZooKeeper's, or if its servers cannot be told apart. */
 export async function readLog({ shown, chunks }: OpenStream): Promise<ReadLog> {
   const reader = new LogReader(shown);
-  let decode: ((bytes: Buffer) => string) | null = null;
+  const decode = streamDecoder();
   for await (const chunk of chunks) {
-    decode ??= decoderFor(chunk);
     for (let at = 0; at < chunk.length; at += PIECE_BYTES)
       reader.read(decode(chunk.subarray(at, at + PIECE_BYTES)));
   }

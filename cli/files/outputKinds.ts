@@ -8,7 +8,8 @@ import { resolve } from 'node:path';
 import { kindByContent } from '../../scenarios/story/syntax/fileKinds.ts';
 import { ifPossible } from '../../sim/data/thrown.ts';
 import { InputError } from '../terminal/errors.ts';
-import { asText, chunksOf, convertedContent, joined } from './inputFile.ts';
+import { chunksOf, unpackedContent, joined } from './inputFile.ts';
+import { asText, isUtf16 } from '../../scenarios/story/syntax/decode.ts';
 
 /** Stands at the end of the page of `zablab report`. */
 export const REPORT_MARK = '<!-- written by zablab report -->\n';
@@ -78,11 +79,11 @@ export type OutputKind = keyof typeof signs;
 export function holdsOutput(path: string, kinds: readonly OutputKind[]): boolean {
   const bytes = ifPossible(() => {
     if (!statSync(path).isFile()) return null;
-    // Results are appended, which would damage a packed file.
-    const unpacked = kinds.includes('results') ? null : convertedContent(path, path);
+    // Results are appended, which would damage a packed file, and one in UTF-16.
+    const unpacked = kinds.includes('results') ? null : unpackedContent(path, path);
     return joined(unpacked === null ? chunksOf(path, path) : [unpacked], path, BYTES_READ);
   });
-  if (bytes === null) return false;
+  if (bytes === null || (kinds.includes('results') && isUtf16(bytes))) return false;
   // Git on Windows changes the line ends of an output that was committed.
   const text = asText(bytes).replaceAll('\r\n', '\n');
   return (!MARK.test(text) || isUnchanged(text)) && kinds.some((kind) => signs[kind](text));

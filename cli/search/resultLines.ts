@@ -19,6 +19,7 @@ import type { Plan } from './fuzzOptions.ts';
 import { messageShapes } from './generated/messageShapes.ts';
 import { byCounter } from '../../search/tally.ts';
 import { withFactsOfName } from './oldEntries.ts';
+import { asText, streamDecoder } from '../../scenarios/story/syntax/decode.ts';
 
 /** Format 1 has no `results`, `build` or `plan`. */
 export const RESULTS_VERSION = 2;
@@ -125,6 +126,12 @@ interface PlacedLine {
   readonly offset: number;
 }
 
+/** `readResults` counts bytes, so that a search can find a line again. A user may have saved the file in another encoding. */
+export function* inUtf8(chunks: Iterable<Buffer>): Generator<Buffer> {
+  const decode = streamDecoder();
+  for (const chunk of chunks) yield Buffer.from(decode(chunk));
+}
+
 /** Reads a file of any size. @param path - For messages. @throws InputError if a later release has written it. */
 export function* readResults(chunks: Iterable<Buffer>, path: string): Generator<PlacedLine> {
   let begun: Buffer[] = [];
@@ -133,7 +140,7 @@ export function* readResults(chunks: Iterable<Buffer>, path: string): Generator<
     const text =
       length > LINE_BYTES_MAX
         ? '?'
-        : (begun.length === 0 ? last : Buffer.concat([...begun, last])).toString().trim();
+        : asText(begun.length === 0 ? last : Buffer.concat([...begun, last])).trim();
     if (text !== '') yield { line: resultLineOf(text, path), offset };
     [offset, length, begun] = [offset + length + last.length + 1, 0, []];
   }

@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { bugStories, stories, storyNamed } from '../../scenarios/story/builtIn/stories.ts';
 import { RECORDED_BYTES_MAX } from '../../scenarios/story/inputs/liveInput.ts';
 import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
-import { notText, STORY_BYTES_MAX, tooLarge } from '../../scenarios/story/syntax/storyFile.ts';
+import { STORY_BYTES_MAX, tooLarge } from '../../scenarios/story/syntax/storyFile.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import {
   type Path,
@@ -37,7 +37,7 @@ import {
   looksLikePath,
   STORY_KINDS,
 } from '../../scenarios/story/syntax/fileKinds.ts';
-import { asText, type InputFile, openFile, readWith, wrongKind } from '../files/inputFile.ts';
+import { type InputFile, openFile, readWith, wrongKind } from '../files/inputFile.ts';
 import type { Naming } from '../../scenarios/story/sites/withIds.ts';
 import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
 import type { Place } from '../files/files.ts';
@@ -49,6 +49,7 @@ import { BUILD, buildName, VERSION } from '../../scenarios/run/version.ts';
 import { StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
 import type { Fields } from '../../scenarios/story/parts.ts';
+import { asText } from '../../scenarios/story/syntax/decode.ts';
 
 export type Input =
   | (InputFile & {
@@ -280,9 +281,5 @@ function recordedPart(bytes: Uint8Array, part: number | undefined): RecordedPart
 
 function storyText(bytes: Uint8Array): string {
   if (bytes.length > STORY_BYTES_MAX) throw tooLarge(bytes.length);
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    throw notText();
-  }
+  return asText(bytes);
 }

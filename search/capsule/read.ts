@@ -1,9 +1,9 @@
 /** Reads a capsule from a `.zsim` file. Errors have a line and a column. */
-import { strFromU8 } from 'fflate';
 import { parsed } from '../../scenarios/story/syntax/json.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { type Capsule, CAPSULE_VERSION } from './capsule.ts';
 import { checkCapsule } from './check.ts';
+import { asText } from '../../scenarios/story/syntax/decode.ts';
 
 /** Larger files are refused. Callers check the size before they read. */
 export const CAPSULE_BYTES_MAX = 16_777_216;
@@ -14,7 +14,7 @@ export const CAPSULE_BYTES_MAX = 16_777_216;
  */
 export function readCapsule(source: string | Uint8Array): Capsule {
   if (source.length > CAPSULE_BYTES_MAX) throw capsuleTooLarge(source.length);
-  const text = typeof source === 'string' ? source : strFromU8(source);
+  const text = typeof source === 'string' ? source : asText(source);
   if (text.includes('\0') || text.includes('\uFFFD'))
     throw new ScenarioError([], { id: 'capsule.notText', params: {} });
   if (text.trim() === '') throw new ScenarioError([], { id: 'capsule.empty', params: {} });

@@ -1,5 +1,7 @@
 /** A file gives the same result however an editor has saved it. */
+import { execFileSync } from 'node:child_process';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { binary } from './host.ts';
 import { folderWith, zablab } from './terminal.ts';
 
 const crlf = (text: string) => text.replaceAll('\n', '\r\n');
@@ -58,4 +60,12 @@ it('a story may hold a zoo.cfg with the line ends of Windows', async () => {
     until: '2s',
   };
   expect(await resultOf('run', 'story.json', JSON.stringify(story))).toMatchObject({ code: 0 });
+});
+
+it.each([
+  ['shell', 'create /a 三\nget /a\n', /^三$/m],
+  ['serve --port 0', 'status\nquit\n', /^ok/m],
+])('zablab %s reads a script in UTF-16 from standard input', (words, script, answer) => {
+  const input = utf16(script);
+  expect(String(execFileSync(process.execPath, [binary, ...words.split(' ')], { input }))).toMatch(answer);
 });

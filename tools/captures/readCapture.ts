@@ -1,4 +1,5 @@
 /** Reads a capture: one JSON object a line. */
+import { asText } from '../../scenarios/story/syntax/decode.ts';
 import type { RecordedLine } from '../../scenarios/story/syntax/json.ts';
 import { readService, type RecordedService } from './service/recordedService.ts';
 import { readRecording } from './readRecording.ts';
@@ -12,34 +13,20 @@ export type Capture =
   | { readonly type: 'service'; readonly service: readonly RecordedService[] };
 
 /** @throws ScenarioError or CaptureMistake about the first error. */
-export function readCapture(text: Uint8Array): Capture {
-  const lines = [...linesOf(text)];
+export function readCapture(bytes: Uint8Array): Capture {
+  const lines = [...linesOf(asText(bytes))];
   if (lines.length === 0) throw new CaptureMistake([], captureMessage('capture.empty'));
   const service = readService(lines);
   if (service !== null) return { type: 'service', service };
   return { type: 'elections', elections: lines.map((line) => readRecording(line.text, line.line)) };
 }
 
-const NEWLINE = 10;
-
 /** Skips empty lines, such as the one at the end of a file. */
-function* linesOf(bytes: Uint8Array): Generator<RecordedLine> {
-  let line = 1;
-  for (let from = 0; from < bytes.length; line++) {
-    const newline = bytes.indexOf(NEWLINE, from);
-    const to = newline < 0 ? bytes.length : newline;
-    const text = decode(bytes.subarray(from, to), line);
+function* linesOf(whole: string): Generator<RecordedLine> {
+  for (const [index, text] of whole.split('\n').entries()) {
+    const line = index + 1;
+    const column = text.indexOf('\uFFFD') + 1;
+    if (column > 0) throw new CaptureMistake([], captureMessage('capture.notText'), { line, column });
     if (text.trim() !== '') yield { text, line };
-    from = to + 1;
-  }
-}
-
-function decode(bytes: Uint8Array, line: number): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    const column = new TextDecoder('utf-8').decode(bytes).indexOf('\uFFFD') + 1;
-    const position = { line, column: Math.max(1, column) };
-    throw new CaptureMistake([], captureMessage('capture.notText'), position);
   }
 }

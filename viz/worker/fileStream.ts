@@ -1,9 +1,9 @@
-/** The content of a file that the user opens, unpacked and in UTF-8. It may be larger than the memory. */
-import { encodingOf, isGzip } from '../../scenarios/story/syntax/fileKinds.ts';
+/** The content of a file that the user opens, unpacked. It may be larger than the memory. */
+import { isGzip } from '../../scenarios/story/syntax/fileKinds.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 
 /** @throws ScenarioError if it is a damaged gzip file. */
-async function* unpacked(file: File): AsyncGenerator<Uint8Array, void> {
+export async function* chunksOf(file: File): AsyncGenerator<Uint8Array, void> {
   const isPacked = isGzip(new Uint8Array(await file.slice(0, 2).arrayBuffer()));
   const reader = (
     isPacked ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()
@@ -15,16 +15,6 @@ async function* unpacked(file: File): AsyncGenerator<Uint8Array, void> {
   } finally {
     // A stream that has failed refuses this.
     reader.cancel().catch(() => {});
-  }
-}
-
-export async function* chunksOf(file: File): AsyncGenerator<Uint8Array, void> {
-  let decoder: TextDecoder | undefined;
-  for await (const chunk of unpacked(file)) {
-    decoder ??= new TextDecoder(encodingOf(chunk));
-    yield decoder.encoding === 'utf-8'
-      ? chunk
-      : new TextEncoder().encode(decoder.decode(chunk, { stream: true }));
   }
 }
 

@@ -1,6 +1,6 @@
 /** Reads a story, capsule, recording, trace or link that the user opens, with the checks of the command line. */
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { notText, STORY_BYTES_MAX } from '../../scenarios/story/syntax/storyFile.ts';
+import { STORY_BYTES_MAX } from '../../scenarios/story/syntax/storyFile.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { capsuleToLink } from '../../search/capsule/link.ts';
 import { CAPSULE_BYTES_MAX, readCapsule } from '../../search/capsule/read.ts';
@@ -17,6 +17,7 @@ import { namedAfterFile, storyToLink } from '../../scenarios/story/link/storyLin
 import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { isWritten } from '../../scenarios/story/shape/checkScenario.ts';
+import { asText } from '../../scenarios/story/syntax/decode.ts';
 
 /** A larger recording has more events than the page can hold. */
 const RECORDING_BYTES_MAX = 32_000_000;
@@ -28,7 +29,7 @@ export async function openFile(file: File, kind: FileKind): Promise<Opened> {
     case 'story':
       return opened(
         name,
-        await storyToShow(textOf(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge'))),
+        await storyToShow(asText(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge'))),
       );
     case 'capsule':
       return openCapsule(await whole(file, CAPSULE_BYTES_MAX, 'capsule.tooLarge'));
@@ -94,14 +95,4 @@ function openCapsule(bytes: Uint8Array): Opened {
 function linkOr(make: () => string): string | null {
   const link = unlessThrown(ScenarioError, make);
   return link !== null && link.length <= LINK_CHARACTERS_MAX ? link : null;
-}
-
-const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
-
-function textOf(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    throw notText();
-  }
 }

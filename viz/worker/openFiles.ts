@@ -12,6 +12,7 @@ import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import type { Opened } from '../trace/protocol.ts';
 import { beginningOf, chunksOf } from './fileStream.ts';
 import { openFile } from './openFile.ts';
+import { asText, streamDecoder } from '../../scenarios/story/syntax/decode.ts';
 
 /**
  * Opens the first file. If that is a log or cannot be opened, the logs among the files are shown together, and the rest is left out.
@@ -41,16 +42,15 @@ const TAR = { at: 257, signature: 'ustar' };
 
 async function kindIn(file: File): Promise<FileKind> {
   const bytes = await beginningOf(file, BEGINNING_BYTES);
-  const decoder = new TextDecoder();
-  if (decoder.decode(bytes.slice(TAR.at, TAR.at + TAR.signature.length)) === TAR.signature)
+  if (asText(bytes.slice(TAR.at, TAR.at + TAR.signature.length)) === TAR.signature)
     throw new ScenarioError([], { id: 'file.archive', params: {} });
-  return kindOf(file.name, decoder.decode(bytes), PAGE_KINDS);
+  return kindOf(file.name, asText(bytes), PAGE_KINDS);
 }
 
 async function readLog(file: File): Promise<ReadLog> {
   const reader = new LogReader(file.name);
-  const decoder = new TextDecoder();
-  for await (const chunk of chunksOf(file)) reader.read(decoder.decode(chunk, { stream: true }));
+  const decode = streamDecoder();
+  for await (const chunk of chunksOf(file)) reader.read(decode(chunk));
   const log = reader.end();
   if (log.isReversed) throw new ScenarioError([], { id: 'file.reversedLog', params: {} });
   if (log.isZooKeeper && !log.isMixed) return log;

@@ -230,8 +230,7 @@ const table = [
   { text: 'Broken pipe', reason: 'closed' },
   { text: 'Read timed out', reason: 'silence' },
   { text: 'Connection refused', reason: 'refused' },
-  // In Chinese, as bytes and as text.
-  { text: 'ConnectException: \xe6\x8b\x92', reason: 'refused' },
+  // In Chinese.
   { text: 'ConnectException: \u62d2', reason: 'refused' },
   { text: 'onnect timed out', reason: 'noAnswer' },
   { text: 'onnection timed out', reason: 'noAnswer' },

@@ -16,7 +16,7 @@ const PREFIXES: readonly string[] = [
   // stern: pod and container.
   String.raw`([a-z][a-z\d-]*-\d+)${COLOURS} ${COLOURS}[a-z][a-z\d-]*${COLOURS} `,
 ];
-const PREFIX = new RegExp(String.raw`^(?:\ufeff|\xef\xbb\xbf)?${COLOURS}(?:${PREFIXES.join('|')})`);
+const PREFIX = new RegExp(String.raw`^\ufeff?${COLOURS}(?:${PREFIXES.join('|')})`);
 
 /** @returns The name of its writer; empty if it has no prefix. */
 export function prefixOf(line: string): string {

@@ -4,7 +4,7 @@ import { changeCount, type Exercise, exerciseNamed } from '../../../scenarios/st
 import { answerTo, caseOf, studentKey } from '../../../scenarios/story/homework.ts';
 import { changesIn } from '../../../scenarios/story/link/changesIn.ts';
 import { type HandIn, homeworkIn } from '../../../scenarios/story/link/handIn.ts';
-import { asText, readWith } from '../../files/inputFile.ts';
+import { readWith } from '../../files/inputFile.ts';
 import { judged, runRemark } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import { inputErrorLine } from '../../terminal/errors.ts';
@@ -13,6 +13,7 @@ import type { CheckedFile } from './checkedFiles.ts';
 import { type Candidate, skippedCandidate } from './checkResult.ts';
 import { type ListRow, rowsOf } from './classList.ts';
 import { checkMessage } from './texts.ts';
+import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
 /** A row with one of its links, or without any. */
 interface Entry extends ListRow {

@@ -21,6 +21,7 @@ import { ensemblesOfFiles } from '../../files/configurationStory.ts';
 import { STORY_BYTES_MAX } from '../../../scenarios/story/syntax/storyFile.ts';
 import { checkCommand } from './declaration.ts';
 import { checkMessage } from './texts.ts';
+import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
 interface Listed {
   /** For messages: the folder as typed, and the path below it. */
@@ -210,8 +211,10 @@ function fileInFolder(file: Listed, io: Io): CheckedFile | SkippedFile {
 
 function contentKindOf({ shown }: Listed, { directory }: Io): FileKind | undefined {
   try {
-    const [first] = openFile(shown, Object.keys(fileKinds) as unknown as FileKinds, { directory }).chunks();
-    return kindByContent(new TextDecoder().decode(first?.subarray(0, BEGINNING_BYTES)), takes);
+    const [first = Buffer.alloc(0)] = openFile(shown, Object.keys(fileKinds) as unknown as FileKinds, {
+      directory,
+    }).chunks();
+    return kindByContent(asText(first.subarray(0, BEGINNING_BYTES)), takes);
   } catch (error) {
     if (inputErrorLine(error, 'en') === null) throw error;
     return undefined;
@@ -255,7 +258,7 @@ async function withoutOtherScripts(
       why,
     });
     const importer = importers.get(withoutExtension(file.path)) ?? file.shown;
-    if (importer !== file.shown && !isCheckedItself(readFileSync(file.path, 'utf8')))
+    if (importer !== file.shown && !isCheckedItself(asText(readFileSync(file.path))))
       return skipped(checkMessage('skip.imported', { importer }));
     if (outline.hasSubject) return { ...file, isImported: importedByOthers.has(withoutExtension(file.path)) };
     return skipped(

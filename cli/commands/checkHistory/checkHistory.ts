@@ -8,12 +8,13 @@ import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { exitCodeOf } from '../../terminal/errors.ts';
-import { asText, openFile, readWith } from '../../files/inputFile.ts';
+import { openFile, readWith } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { table } from '../../terminal/table.ts';
 import { checkHistoryCommand } from './declaration.ts';
 import { checkHistoryMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
+import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
 type CheckHistoryOptions = OptionsOf<typeof checkHistoryCommand>;
 

@@ -1,19 +1,19 @@
 /** Reads a file written by `--trace`. Each line and their number are checked. */
-import { isUtf8 } from 'node:buffer';
 import { TRACE_VERSION, type TraceRow } from '../../../sim/index.ts';
 import { currentName, withCurrentNames } from '../../../scenarios/story/oldNames.ts';
 import { TRACE_LINE_BYTES_MAX } from '../../../scenarios/run/readTraceStory.ts';
 import { count, fits, type Keyed, number, object, text } from '../../../scenarios/story/shape/typed.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { TraceHeader } from '../../files/traceFile.ts';
-import { asText, type InputFile } from '../../files/inputFile.ts';
+import { type InputFile } from '../../files/inputFile.ts';
 import { diffMessage } from './texts.ts';
 import { ifPossible } from '../../../sim/data/thrown.ts';
+import { streamDecoder } from '../../../scenarios/story/syntax/decode.ts';
 
 /** The header as found. Its story has not been checked yet. */
 export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & { readonly scenario: unknown };
 
-/** `none`: the last line, without a newline. `not text`: invalid UTF-8, or too long. */
+/** `none`: the last line, without a newline. `not text`: invalid bytes, or too long. */
 interface Line {
   readonly text: string;
   readonly end: 'newline' | 'none' | 'not text';
@@ -21,15 +21,15 @@ interface Line {
 
 /** A trace may be larger than the memory, so it is read line by line. */
 function* linesOf({ chunks }: InputFile): Generator<Line, void, undefined> {
-  let rest: Buffer = Buffer.alloc(0);
+  const decode = streamDecoder({ fatal: true });
+  let rest = '';
   for (const chunk of chunks()) {
-    const bytes = Buffer.concat([rest, chunk]);
-    const whole = bytes.subarray(0, bytes.lastIndexOf('\n') + 1);
-    rest = bytes.subarray(whole.length);
-    if (!isUtf8(whole) || rest.length > TRACE_LINE_BYTES_MAX) return yield { text: '', end: 'not text' };
-    for (const text of asText(whole).split('\n').slice(0, -1)) yield { text, end: 'newline' };
+    const lines = ifPossible(() => rest + decode(chunk))?.split('\n');
+    rest = lines?.pop() ?? '';
+    if (lines === undefined || rest.length > TRACE_LINE_BYTES_MAX) return yield { text: '', end: 'not text' };
+    for (const text of lines) yield { text, end: 'newline' };
   }
-  if (rest.length > 0) yield { text: asText(rest), end: 'none' };
+  if (rest !== '') yield { text: rest, end: 'none' };
 }
 
 /**

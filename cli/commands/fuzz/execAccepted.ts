@@ -21,10 +21,11 @@ import {
   type YamlFormat,
 } from '../../../scenarios/story/syntax/yaml/readYaml.ts';
 import { withHiddenNamed } from '../../../scenarios/text/hiddenCharacters.ts';
-import { asText, openFile, readWith } from '../../files/inputFile.ts';
+import { openFile, readWith } from '../../files/inputFile.ts';
 import { InputError, StoryFileError } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
 import { type AcceptedMistake, acceptedMessage } from './execAcceptedTexts.ts';
+import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
 const BYTES_MAX = 1_048_576;
 /** A combination has at most four. */

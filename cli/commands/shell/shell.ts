@@ -1,5 +1,5 @@
 /** `zablab shell`: the commands of zkCli, to simulated servers or to real ones. */
-import type { Readable } from 'node:stream';
+import { type Readable, Transform } from 'node:stream';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { Host } from '../../../clients/host/host.ts';
 import { failedOrUnchecked } from '../../../clients/host/judge.ts';
@@ -19,7 +19,8 @@ import type { Place, Target } from './clients.ts';
 import { CommandLine } from './commandLine.ts';
 import { prompt } from './terminal.ts';
 import type { shellCommand } from './declaration.ts';
-import { createInterface } from 'node:readline';
+import { createInterface, type Interface } from 'node:readline';
+import { streamDecoder } from '../../../scenarios/story/syntax/decode.ts';
 
 export type ShellOptions = OptionsOf<typeof shellCommand>;
 
@@ -143,6 +144,14 @@ function welcome(
   return context.text({ id: 'shell.welcomeSimulated', params });
 }
 
+function linesOf(script: Readable): Interface {
+  const decode = streamDecoder();
+  const text = new Transform({ transform: (chunk: Buffer, _encoding, done) => done(null, decode(chunk)) });
+  script.on('error', (error) => text.destroy(error)).pipe(text);
+  // A pipe that is still read would keep the process alive after `quit`.
+  return createInterface({ input: text }).on('close', () => script.unpipe(text));
+}
+
 /**
  * @param script - Lines, or the arguments of one command: a single argument is a whole line, several are its words.
  * @returns 1 if a command has failed; the others are run all the same.
@@ -153,7 +162,7 @@ async function runScript(
   { io }: Context,
 ): Promise<number> {
   let isInterrupted = false;
-  const lines = Array.isArray(script) ? null : createInterface({ input: script as Readable });
+  const lines = Array.isArray(script) ? null : linesOf(script as Readable);
   const words = lines === null ? (script as readonly string[]) : [];
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;

@@ -10,6 +10,7 @@ import type { BuildFailure, Loader, Plugin, PluginBuild } from 'esbuild';
 import { InputError } from '../../terminal/errors.ts';
 import { joinShown, oneLine } from '../../terminal/oneLine.ts';
 import { isPlace } from './importMeta.ts';
+import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
 export interface Program {
   /** As typed. */
@@ -70,7 +71,7 @@ const ownPaths: Plugin = {
   name: 'own-paths',
   setup(build) {
     build.onLoad({ filter: /\.[cm]?[jt]sx?$/, namespace: 'file' }, async ({ path }) => {
-      const source = readFileSync(path, 'utf8');
+      const source = asText(readFileSync(path));
       if (!/import\.meta|__dirname|__filename/.test(source)) return null;
       const known = [path, await packagesIn(source, path, build)].map((value) => JSON.stringify(value));
       const define = {
@@ -176,7 +177,7 @@ export async function outlineOf(path: string): Promise<{ hasSubject: boolean; im
   const result = await build({ ...options, entryPoints: [path], platform: 'node', plugins: [noted] }).catch(
     () => null,
   );
-  const source = result?.outputFiles[0]?.text ?? readFileSync(path, 'utf8');
+  const source = result?.outputFiles[0]?.text ?? asText(readFileSync(path));
   const [input] = Object.values(result?.metafile.inputs ?? {});
   const [output] = Object.values(result?.metafile.outputs ?? {});
   // Of CommonJS, and of a file with a mistake, only the text says it.

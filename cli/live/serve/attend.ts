@@ -8,6 +8,7 @@ import { type VerbAnswer, verbErrorText } from './answerVerb.ts';
 import type { EnsembleServer } from './ensembleServer.ts';
 import { doVerb, tickUs } from '../../../apps/serve/doVerb.ts';
 import { ifPossible } from '../../../sim/data/thrown.ts';
+import { streamDecoder } from '../../../scenarios/story/syntax/decode.ts';
 
 /** A longer tick is done in parts, so that a signal is noticed. */
 const TICK_US_MAX = 3_600_000_000;
@@ -106,9 +107,9 @@ function readLines(input: Readable, onLine: (line: string) => void): Promise<voi
       hasQuit = isQuit(line);
       if (hasQuit) end();
     };
-    input.setEncoding('utf8');
-    input.on('data', (text: string) => {
-      const lines = `${begun}${text}`.split('\n');
+    const decode = streamDecoder();
+    input.on('data', (chunk: Buffer) => {
+      const lines = `${begun}${decode(chunk)}`.split('\n');
       begun = lines.pop() ?? '';
       for (const line of lines) read(line);
     });

@@ -7,6 +7,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import type { VerbAnswer } from './answerVerb.ts';
 import { isQuit } from './attend.ts';
+import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
 type Answer = (line: string, query: URLSearchParams) => Promise<VerbAnswer>;
 
@@ -55,7 +56,7 @@ function respond(request: IncomingMessage, response: ServerResponse, host: Inter
   });
   request.on('end', () => {
     if (length > BODY_BYTES_MAX) return say(413, 'error: a verb is one short line');
-    void reply(Buffer.concat(chunks).toString('utf8'));
+    void reply(asText(Buffer.concat(chunks)));
   });
 }
 

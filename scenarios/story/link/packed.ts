@@ -1,6 +1,7 @@
 /** Plain data for a link: its JSON, deflated, as base64url. */
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { deflateSync, inflateSync, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from './base64Url.ts';
+import { asText } from '../syntax/decode.ts';
 
 /** Limits for the text of a link and for the bytes that it unpacks to. */
 export const PACKED_CHARACTERS_MAX = 1_000_000;
@@ -17,7 +18,7 @@ export function unpacked(link: string): unknown {
   try {
     // Output beyond the limit is cut off: no link can unpack to more.
     const plain = inflateSync(bytes, { out: new Uint8Array(sizeOf(bytes)) });
-    return JSON.parse(strFromU8(plain)) as unknown;
+    return JSON.parse(asText(plain)) as unknown;
   } catch {
     return undefined;
   }

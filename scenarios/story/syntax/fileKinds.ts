@@ -101,12 +101,6 @@ export const BEGINNING_BYTES = 65_536;
 
 export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
-/** Notepad and PowerShell save text as UTF-16, after a byte order mark. */
-export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
-}
-
 /** @param beginning - Unpacked, and as text. @returns A kind that is not among `takes`, if the content is of that kind. */
 export const kindOf = (name: string, beginning: string, takes: FileKinds): FileKind =>
   kindByContent(beginning, takes) ?? kindByName(name, takes) ?? takes[0];

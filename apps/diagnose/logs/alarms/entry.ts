@@ -1,5 +1,4 @@
 /** One error or warning with the lines below it, and what it turns out to be: explained, routine, or unknown. */
-import { textOf } from '../../../../model/znodes/wire/utf8.ts';
 import { scannerOf } from '../scanner.ts';
 import { type AlarmName, knownAlarms } from './known.ts';
 import {
@@ -217,9 +216,8 @@ export const alarmAtEnd = (line: string): Alarm | null =>
         exits: false,
       };
 
-/** The command reads bytes, and the page reads text. The result shares no memory with the piece of the log. */
+/** The result shares no memory with the piece of the log. */
 function quoted(text: string): string {
-  const decoded = /[^\0-\xff]/.test(text) ? text : textOf(text.slice(0, 4 * QUOTE_MAX));
-  const masked = decoded.replaceAll(SECRET, '$1…');
+  const masked = text.replaceAll(SECRET, '$1…');
   return (masked.length > QUOTE_MAX ? `${masked.slice(0, QUOTE_MAX)}…` : masked).trim().split('').join('');
 }

@@ -119,7 +119,7 @@ describe('beside a line that shows service', () => {
       'expected 0x100000020"',
     ],
     ['a last line that no logger has written', 'Terminated\n', '"Terminated"'],
-    ['UTF-8 as bytes', line('09:00:01', 'ERROR', Buffer.from('Größe').toString('latin1')), '"Größe"'],
+    ['letters beyond ASCII', line('09:00:01', 'ERROR', 'Größe'), '"Größe"'],
   ])('%s is quoted, and the answer is not known', (_name, text, quote) => {
     const { answer, unknown } = report(serves, text);
     expect(answer).toBe('unknown');

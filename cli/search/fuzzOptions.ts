@@ -1,4 +1,5 @@
 /** Turns the options of `zablab fuzz` into the subject and the plan of a search. */
+import { availableParallelism } from 'node:os';
 import {
   type Bug,
   type BugMode,
@@ -16,7 +17,6 @@ import type { ProfileName } from '../../search/fuzz/swarmSettings.ts';
 import { type StandIn, standInFor } from '../../scenarios/story/resolve/standIns.ts';
 import { drawSwarm, type FuzzOptions, optionsOfBug } from '../../search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
-import { defaultWorkers } from './pool.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf } from '../files/changes.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import { partOf, type Shard, WHOLE } from './shard.ts';
@@ -207,7 +207,7 @@ export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?:
   const runs = plan.runs === null ? Infinity : part.runs;
   const accept = acceptedBugs(typed.accept);
   const threads = {
-    workers: Math.min(workers ?? defaultWorkers(), runs),
+    workers: Math.min(workers ?? availableParallelism(), runs),
     savesThreads: workers === undefined && !listed,
   };
   return {

@@ -11,7 +11,7 @@ import {
 } from '../../../scenarios/story/intervention/zkCli/arguments.ts';
 import type { Commands, Shell } from './command.ts';
 import { CommandError, type Typed } from '../../../scenarios/story/intervention/zkCli/parse.ts';
-import { base64 } from '../../../model/znodes/requests/sha1.ts';
+import { base64 } from '../../../sim/data/base64.ts';
 import { hexDump, statLines, textOf } from './format.ts';
 
 const OPEN: readonly Acl[] = [{ scheme: 'world', id: 'anyone', perms: 31 }];

@@ -13,7 +13,7 @@ import { Reports } from '../../output/report/reports.ts';
 import { layoutOf, recordLines } from '../../output/report/text.ts';
 import { fruitlessItems } from '../../search/findOutput.ts';
 import { overlapDocument, overlapItems, paragraphLines } from '../../search/overlap/overlapSummary.ts';
-import { readResults } from '../../search/resultLines.ts';
+import { inUtf8, readResults } from '../../search/resultLines.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { campaignReport } from './campaignReport.ts';
 import { reportCommand } from './declaration.ts';
@@ -100,7 +100,7 @@ async function merged(
 ): Promise<MergedResults | null> {
   for (const { chunks, shown: path } of inputs) {
     let [lines, whole] = [0, 0];
-    for (const { line } of readResults(chunks(), path)) {
+    for (const { line } of readResults(inUtf8(chunks()), path)) {
       merger.add(line);
       if (line !== null) whole++;
       if (++lines % LINES_IN_SLICE !== 0) continue;

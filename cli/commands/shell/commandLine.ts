@@ -15,7 +15,7 @@ import { resultOfVerb } from '../../../apps/serve/doVerb.ts';
 import type { Host } from '../../../clients/host/host.ts';
 import { ownVersion } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { asText, openFile, readWith } from '../../files/inputFile.ts';
+import { openFile, readWith } from '../../files/inputFile.ts';
 import { wrap } from '../../terminal/width.ts';
 import { verbErrorText } from '../../live/serve/answerVerb.ts';
 import type { ZooKeeper } from '../../../clients/session/zooKeeper.ts';
@@ -27,6 +27,7 @@ import { sessionCommands, watchCommands } from '../../../apps/serve/zkCli/sessio
 import { znodeCommands } from '../../../apps/serve/zkCli/znodes.ts';
 import { errorLine } from '../../../apps/serve/zkCli/errorLine.ts';
 import { eventText } from '../../../apps/serve/zkCli/format.ts';
+import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
 const commands: Commands = {
   ...znodeCommands,

@@ -107,7 +107,7 @@ const exportsOfEntry = (entry: string): readonly Exported[] => entries.get(entry
 const all = Object.keys(purposes).flatMap(exportsOfEntry);
 
 function outputsOfExamples(): Readonly<Record<string, string>> {
-  const argv = ['--import', 'tsx', 'tools/generate/docs/runExamples.ts'];
+  const argv = ['tools/generate/docs/runExamples.ts'];
   const { stdout, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
   if (stdout === '') throw new Error(stderr);
   return JSON.parse(stdout) as Readonly<Record<string, string>>;

@@ -3,5 +3,4 @@ export { hasBug } from '../model/bugs/affected.ts';
 export type { BugMode } from '../model/configuration/configuration.ts';
 export type { NamedRelease } from '../model/nearestRelease.ts';
 export type { SyncMode, SyncRule } from '../model/server/recoveryObservation.ts';
-export type { Vote } from '../model/server/vote.ts';
 export type { Stat } from '../model/znodes/tree/znode.ts';

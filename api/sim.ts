@@ -19,5 +19,6 @@ export type { SeenObservation } from '../sim/kernel/seenObservation.ts';
 export type { WorldOptions } from '../sim/kernel/worldSetting.ts';
 export type { PropertyVerdict } from '../sim/property.ts';
 export type { Decisions } from '../sim/randomness/decisions.ts';
+export type { Digest } from '../sim/replay/digest.ts';
 export { Trace, type TraceRow } from '../sim/trace.ts';
 export { World } from '../sim/world.ts';

@@ -3,9 +3,8 @@ import { execSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { articleFile } from '../scenarios/story/link/pageFile.ts';
-import { exportsPage } from '../tools/generate/docs/api.ts';
 import { deadLinksIn } from './deadLinks.ts';
-import { EXPORTS, isPicture, pageOf, pagesFrom } from './pages.ts';
+import { isPicture, pageOf, pagesFrom } from './pages.ts';
 import { type Words, words as english } from './words.ts';
 import { words as chinese } from './zh-CN/words.ts';
 
@@ -23,10 +22,7 @@ for (const folder of ['site/pages', 'site/dist']) rmSync(folder, { recursive: tr
 const docs = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .map((name) => `docs/${name.replaceAll('\\', '/')}`)
   .filter((path) => !path.includes('/node_modules/'));
-const pages = pagesFrom(['README.md', ...docs.filter((path) => path.endsWith('.md'))]).set(
-  EXPORTS,
-  exportsPage,
-);
+const pages = pagesFrom(['README.md', ...docs.filter((path) => path.endsWith('.md'))]);
 for (const [page, text] of pages) {
   mkdirSync(dirname(`site/pages/${page}`), { recursive: true });
   writeFileSync(`site/pages/${page}`, text);

@@ -3,7 +3,6 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { Words } from './words.ts';
 
-export const EXPORTS = 'docs/reference/exports.md';
 export const isPicture = (path: string): boolean => /\.(?:svg|png|jpg|gif)$/.test(path);
 export const isLocal = (href: string): boolean => !/^(?:[a-z]+:|#)/i.test(href);
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
@@ -61,13 +60,10 @@ function groupsIn(readme: string, contents: string) {
   const groups = [...table.matchAll(/^\|(.+?)\|(.*\]\(.*)\|$/gm)].map(([, title = '', links = '']) => ({
     text: title.trim(),
     collapsed: false,
-    items: [...links.matchAll(LINK)].flatMap(([, text = '', href = '']) => {
-      const link = `/${pageOf(targetOf(readme, href))}`;
-      return [
-        { text, link },
-        ...(link.endsWith('/api.md') ? [{ text: 'Other exports', link: `/${EXPORTS}` }] : []),
-      ];
-    }),
+    items: [...links.matchAll(LINK)].map(([, text = '', href = '']) => ({
+      text,
+      link: `/${pageOf(targetOf(readme, href))}`,
+    })),
   }));
   if (groups.length === 0) throw new Error(`${readme} has no table under "${contents}"`);
   return groups;

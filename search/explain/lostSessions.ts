@@ -5,7 +5,7 @@ import { seenIn } from '../../sim/trace.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
 import { isDisturbance } from './disturbances.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
-import { asScenario, type PlainStory } from '../../scenarios/story/authored/plainStory.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
@@ -48,8 +48,7 @@ interface Known {
 }
 
 /** @returns In the order in which they were lost. */
-export function lostSessions(given: PlainStory): readonly LostSession[] {
-  const story = asScenario(given);
+export function lostSessions(story: Scenario): readonly LostSession[] {
   const resolved = resolveScenario(story);
   const run = beginRun(resolved, { isUnchecked: true });
   const trace = new Trace();

@@ -30,7 +30,6 @@ import {
   writeIntervention,
   writeStory,
 } from '../../api/index.ts';
-import { possibleFaults } from '../../scenarios/story/intervention/possibleFaults.ts';
 import { anyFaultPlan, anyStory, breachOf } from '../../api/fastCheck.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { checked } from '../support/checked.ts';
@@ -371,7 +370,6 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
   ['writeStory: story: expected', writeStory, undefined],
   ['readIntervention: text: expected', readIntervention, undefined],
   ['writeIntervention: step: expected', writeIntervention, undefined],
-  ['possibleFaults: facts: expected', (wrong) => possibleFaults(wrong, { all: true }), undefined],
   ['crash', (wrong) => new Exploration(story, wrong), { crash: 1 }],
   ['shrinkStory: property: "nothing"', (wrong) => shrinkStory(story, wrong), 'nothing'],
 ])('is refused: %s', (sentence, call, wrong) => {

@@ -5,7 +5,6 @@
 import { claimNamed } from '../../../model/properties/all.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { mistakeBehind } from '../../../search/damage/mistake.ts';
-import { asScenario, type PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { RemedyMessage, Repair } from './texts.ts';
 import { actionRemedy } from './actionRemedy.ts';
@@ -46,7 +45,7 @@ export interface Diagnosis {
 /** Enough for some forty runs of a small story; they take a second or two. */
 const EVENTS_MAX = 1_000_000;
 
-export interface DiagnoseOptions {
+interface DiagnoseOptions {
   /** Takes the first setting that helps, and tries no other release; by default the one that helps most. */
   readonly isQuick?: boolean;
   /** Whether a bug is behind a violation of the run; by default, fixes are tried to find that out. */
@@ -60,14 +59,10 @@ type Options = DiagnoseOptions & { readonly expectations?: 'kept' | 'ignored' };
 
 /** @returns Null if the run alone has too many events. */
 export function diagnose(
-  given: PlainStory,
+  story: Scenario,
   eventsMax: number = EVENTS_MAX,
-  options: DiagnoseOptions = {},
+  options: Options = {},
 ): Diagnosis | null {
-  return diagnoseStory(asScenario(given), eventsMax, options);
-}
-
-export function diagnoseStory(story: Scenario, eventsMax: number, options: Options): Diagnosis | null {
   const budget = { events: eventsMax };
   const before = measure(story, budget, { looksAhead: true });
   if (before === null) return null;

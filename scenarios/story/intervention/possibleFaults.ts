@@ -2,7 +2,6 @@
 import { verbRecords } from '../verbs/all.ts';
 import type { Preconditions, Reason, WorldFacts } from '../verbs/preconditions.ts';
 import { type InterventionName, interventionVerbs } from './verbs.ts';
-import { requireField, wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 
 export type { ServerFacts, WorldFacts } from '../verbs/preconditions.ts';
 
@@ -21,14 +20,6 @@ export interface PossibleFault {
  *   now. None for a server that does not exist.
  */
 export function possibleFaults(facts: WorldFacts, subject: FaultSubject): readonly PossibleFault[] {
-  requireField('possibleFaults', 'facts', facts, 'servers');
-  if (!['server', 'link', 'all'].some((key) => key in Object(subject)))
-    throw wrongArgument(
-      'possibleFaults',
-      'subject',
-      '{ server: 1 } | { link: [1, 2] } | { all: true }',
-      subject,
-    );
   if ('link' in subject) {
     const [from, to] = subject.link;
     const isCut = (a: number, b: number): boolean => facts.cuts.some((cut) => cut[0] === a && cut[1] === b);

@@ -10,7 +10,5 @@ export function writeStory(story: PlainStory): string {
 }
 
 /** @returns The steps as that file has them, without indentation. */
-export const writeSteps = (story: Pick<PlainStory, 'steps'>): readonly string[] => {
-  requireField('writeSteps', 'story', story, 'steps');
-  return writeYaml(story.steps, { sharesTexts: true }, 0).trimEnd().split('\n');
-};
+export const writeSteps = (story: Pick<PlainStory, 'steps'>): readonly string[] =>
+  writeYaml(story.steps, { sharesTexts: true }, 0).trimEnd().split('\n');

@@ -180,7 +180,7 @@ describe('in one story', () => {
 
   it('names the form for an option of that name', () => {
     expect(textOf({ never: 'kill' } as HoldsOptions)).toContain('write claim: never(…)');
-    expect(textOf({ always: sometimes('kill') as never })).toContain('write claim: sometimes(…)');
+    expect(textOf({ always: sometimes('kill') } as HoldsOptions)).toContain('write claim: sometimes(…)');
   });
 
   it('sees a window of time in which nothing happens', () => {

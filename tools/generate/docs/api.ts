@@ -1,4 +1,4 @@
-/** The package as a program uses it: `docs/reference/api.md`, and the list of all other exports, which only the site has. */
+/** The package as a program uses it: `docs/reference/api.md`, which names each export. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Exported, exportsOf } from './exported.ts';
@@ -64,19 +64,6 @@ const tasks: readonly Task[] = [
   },
 ];
 
-/** Headings for the other exports of `zablab`, by the beginning of the path that declares them. The first that fits counts. */
-const groups: readonly (readonly [title: string, path: RegExp])[] = [
-  ['Steps and expectations of a story', /^scenarios\/story\/script/],
-  ['Story format', /^scenarios\/story\/(?!builtIn|intervention|link)/],
-  ['Built-in stories', /^scenarios\/story\/builtIn\//],
-  ['Interventions', /^scenarios\/story\/intervention\//],
-  ['Sentences and languages', /^scenarios\/(?:run\/narration|text)\/|^api\/message/],
-  ['Fuzzing, shrinking, explaining', /^search\/(?:fuzz|shrink|explain)\//],
-  ['Capsules and links', /^(?:search\/capsule|scenarios\/story\/link)\//],
-  ['Captures of real ensembles', /^apps\/conform\//],
-  ['Runs and results', /^/],
-];
-
 /** What each entry of `package.json` is for, in the order of the page. */
 const purposes: Readonly<Record<string, string>> = {
   zablab: 'reads, runs, narrates and fuzzes stories. `zablab/scenarios` is an alias.',
@@ -87,7 +74,7 @@ const purposes: Readonly<Record<string, string>> = {
     'everything in `zablab/test`, plus `invariant`, which declares a search as a test of vitest',
   'zablab/node-test': 'everything in `zablab/test`, plus `invariant` for `node:test`',
   'zablab/fast-check': 'generators (arbitraries) of stories and faults, for property tests with fast-check',
-  'zablab/model': 'the simulated ZooKeeper servers, and the properties that zablab checks',
+  'zablab/model': 'says which release of ZooKeeper has which bug',
   'zablab/sim': 'the deterministic simulator itself, which is independent of ZooKeeper',
 };
 
@@ -122,37 +109,30 @@ const sentences = readYaml(readFileSync('tools/generate/docs/apiSentences.yaml',
   hasData: true,
 }).parsed.toJS() as Readonly<Record<string, string>>;
 
-/** @returns What continues the name of an export to a sentence; undefined if nothing does. */
-function predicateOf({ name, file, text, declaration }: Exported): string | undefined {
-  const parts = file.split('/');
-  const keys = [`${name} in ${parts.slice(-2).join('/')}`, `${name} in ${parts.at(-1)}`, name];
-  const given = keys.find((key) => Object.hasOwn(sentences, key));
-  if (given !== undefined) return sentences[given];
-  if (text.startsWith('Deprecated. ')) return text.replace('Deprecated', 'is deprecated');
+/** @returns What continues the name of an export to a sentence. */
+function predicateOf({ name, text, declaration }: Exported): string {
+  const given = sentences[name];
+  if (given !== undefined) return given;
   const continued = text.replace(/^\w/, (first) => first.toLowerCase());
   const isFunction = /^(?:function |const \w+: [(<])/.test(declaration);
   if (/^(?:An?|The|One|What|How|Where|Why|Which|Whom) /.test(text))
     return `${isFunction ? 'returns' : 'is'} ${continued}`;
-  return /^[A-Z][a-z]+[^s]s /.test(text) ? continued : undefined;
-}
-
-const undescribed = all.filter((one) => predicateOf(one) === undefined).map(({ name }) => name);
-if (undescribed.length > 0)
+  if (/^[A-Z][a-z]+[^s]s /.test(text)) return continued;
   throw new Error(
-    `no sentence for ${undescribed.join(', ')}: begin its comment with a verb or an article, or add it to apiSentences.yaml`,
+    `no sentence for ${name}: begin its comment with a verb or an article, or add it to apiSentences.yaml`,
   );
+}
 
 const entryOf = (exported: Exported): string =>
   `${wrap(`**\`${exported.name}\`** ${predicateOf(exported)}`)}\n\n\`\`\`ts\n${exported.declaration}\n\`\`\``;
 
 const core = new Set(tasks.flatMap(({ names }) => names));
 
-const listOf = (exported: readonly Exported[]): string =>
-  exported
+/** @returns The exports of an entry that the core does not describe, by their names. */
+const restOf = (entry: string): readonly Exported[] =>
+  exportsOfEntry(entry)
     .filter(({ name }) => !core.has(name))
-    .toSorted((a, b) => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1))
-    .map(entryOf)
-    .join('\n\n');
+    .toSorted((a, b) => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1));
 
 function taskSection({ title, example, names, more }: Task): string {
   const lines = names.map((name) => {
@@ -164,29 +144,56 @@ function taskSection({ title, example, names, more }: Task): string {
   return `### ${title}\n\n${lines.join('\n\n')}\n\nFor example:\n\n\`\`\`ts\n${code}\n\`\`\`\n\nThe example prints:\n\n\`\`\`text\n${outputs[example]}\n\`\`\`\n${more === undefined ? '' : `\n${more}\n`}`;
 }
 
-const groupOf = ({ file }: Exported): string => groups.find(([, path]) => path.test(file))?.[0] ?? '';
-
-const byGroup = groups
-  .map(
-    ([title]) =>
-      `## ${title}\n\n${listOf(exportsOfEntry('zablab').filter((one) => groupOf(one) === title))}\n`,
-  )
-  .join('\n');
-
 const entryList = Object.entries(purposes)
   .map(([use, text]) => wrap(`- \`${use}\`: ${text}`, '  '))
   .join('\n');
 
-/** The entries for test runners repeat `zablab/test`. */
-const ownExportsOf = (entry: string): readonly Exported[] =>
-  exportsOfEntry(entry).filter(
-    ({ name, file }) =>
-      entry === 'zablab/test' ||
-      !exportsOfEntry('zablab/test').some((one) => one.name === name && one.file === file),
-  );
+const namesOf = (label: string, exported: readonly Exported[]): readonly string[] =>
+  exported.length === 0 ? [] : [wrap(`${label}: ${exported.map(({ name }) => `\`${name}\``).join(', ')}.`)];
 
-const sections = (names: readonly string[], level: string): string =>
-  names.map((entry) => `${level} \`${entry}\`\n\n${listOf(ownExportsOf(entry))}\n`).join('\n');
+const isType = ({ declaration }: Exported): boolean => /^(?:interface|type) /.test(declaration);
+const isBuilder = ({ file }: Exported): boolean => file.startsWith('scenarios/story/script/');
+
+/** A line for each function and class. Builders and types have only their names. */
+function briefSection(entry: string): string {
+  const rest = restOf(entry);
+  const lines = rest
+    .filter((exported) => !isType(exported) && !isBuilder(exported))
+    .map((exported) => wrap(`- \`${exported.name}\` ${predicateOf(exported)}`, '  '));
+  return [
+    `### \`${entry}\``,
+    lines.join('\n'),
+    ...namesOf('Builders of [steps](verbs.md) and expectations', rest.filter(isBuilder)),
+    ...namesOf('Types', rest.filter(isType)),
+  ].join('\n\n');
+}
+
+const inEntry = (entry: string, { name }: Exported): Exported | undefined =>
+  exportsOfEntry(entry).find((exported) => exported.name === name);
+
+const fullSection = (entry: string, exported: readonly Exported[], ...more: readonly string[]): string =>
+  [`### \`${entry}\``, ...exported.map(entryOf), ...more].join('\n\n');
+
+const isOfTests = (exported: Exported): boolean => inEntry('zablab/test', exported) !== undefined;
+const ownOf = (entry: string): readonly Exported[] =>
+  restOf(entry).filter((exported) => !isOfTests(exported));
+
+const sections = [
+  ...['zablab', 'zablab/sim', 'zablab/model'].map(briefSection),
+  fullSection('zablab/serve', restOf('zablab/serve')),
+  // `zablab/test` wraps the functions of `zablab/fast-check`, which have the readable declarations.
+  fullSection(
+    'zablab/test',
+    restOf('zablab/test').map((exported) => inEntry('zablab/fast-check', exported) ?? exported),
+  ),
+  fullSection('zablab/vitest` and `zablab/node-test', ownOf('zablab/vitest')),
+  fullSection('zablab/recipes', restOf('zablab/recipes')),
+  fullSection(
+    'zablab/fast-check',
+    ownOf('zablab/fast-check'),
+    ...namesOf('As in `zablab/test`', restOf('zablab/fast-check').filter(isOfTests)),
+  ),
+];
 
 export const apiPage = `# Using zablab in a program
 
@@ -196,8 +203,7 @@ ${entryList}
 
 The entry points \`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zablab/sim\` also work with bundlers.
 
-This page describes the core of the API, which is the supported way to use zablab from code. Your editor shows all other
-exports with their types, and zablab's web site lists them on the page "Other exports". The declarations below omit \`readonly\` on fields.
+This page names every export. The declarations below omit \`readonly\` on fields.
 
 Functions that take options throw an error if you pass an unknown option or an extra argument. They do accept the two extra arguments that
 \`map\` passes to its callback (the index and the array), so \`scenarios.map(runScenario)\` works.
@@ -205,12 +211,7 @@ Functions that take options throw an error if you pass an unknown option or an e
 ## The core
 
 ${tasks.map(taskSection).join('\n')}
-${sections(['zablab/serve', 'zablab/test', 'zablab/vitest', 'zablab/node-test', 'zablab/recipes', 'zablab/fast-check'], '###')}`;
+## By entry point
 
-export const exportsPage = `# Other exports
-
-This page lists the exports that are not part of [the core API](api.md). zablab's web page and commands use them. They keep working in later
-versions, but their types may gain fields and cases as the simulation grows. The declarations below omit \`readonly\` on fields.
-
-${byGroup}
-${sections(['zablab/model', 'zablab/sim'], '##')}`;
+${sections.join('\n\n')}
+`;

@@ -128,8 +128,6 @@ const withWords = (declaration: string, file: string): string =>
 function firstSentence(statement: ts.Statement): string {
   const [comment] = ts.getJSDocCommentsAndTags(statement).filter(ts.isJSDoc);
   if (comment === undefined) return '';
-  const deprecated = comment.tags?.find(ts.isJSDocDeprecatedTag);
-  if (deprecated !== undefined) return `Deprecated. ${ts.getTextOfJSDocComment(deprecated.comment) ?? ''}`;
   const own = ts.getTextOfJSDocComment(comment.comment) ?? '';
   const returned = comment.tags?.find(ts.isJSDocReturnTag)?.comment;
   const result = (ts.getTextOfJSDocComment(returned) ?? '').replace(

@@ -10,7 +10,7 @@ import {
 } from '../../../../api/index.ts';
 import { say } from '../../../../api/message.ts';
 import { diagnose, type Diagnosis } from '../../../../apps/diagnose/remedies/diagnose.ts';
-import { findCause } from '../../../../apps/diagnose/remedies/findCause.ts';
+import { findCauses, mainCause } from '../../../../apps/diagnose/remedies/findCause.ts';
 import { remedyText } from '../../../../apps/diagnose/remedies/remedyText.ts';
 import { anyIncident, expectNoHarm } from '../../../apps/diagnose/incidents.ts';
 
@@ -30,7 +30,7 @@ const start = { at: '0s', start: 'all' } as const;
 
 function said(scenario: Scenario) {
   const diagnosis = diagnose(scenario) as Diagnosis;
-  const cause = findCause(scenario, diagnosis.before);
+  const cause = mainCause(findCauses(scenario, diagnosis.before));
   const text = say(remedyText(diagnosis, resolveScenario(scenario).run.ensemble), 'en');
   return {
     ...diagnosis,

@@ -13,7 +13,7 @@ import {
 } from '../../../../api/index.ts';
 import { say } from '../../../../api/message.ts';
 import { diagnose, type Diagnosis } from '../../../../apps/diagnose/remedies/diagnose.ts';
-import { findCause, findCauses } from '../../../../apps/diagnose/remedies/findCause.ts';
+import { findCauses, mainCause } from '../../../../apps/diagnose/remedies/findCause.ts';
 import { remedyText } from '../../../../apps/diagnose/remedies/remedyText.ts';
 import { wrongAddresses } from '../../../../apps/diagnose/remedies/wrongAddresses.ts';
 import { stories } from '../../../../scenarios/story/builtIn/stories.ts';
@@ -139,7 +139,7 @@ it('a long run is not diagnosed at all, and one with little room only in part', 
 
 it('the cause is the fault, never a retry', () => {
   const causeOf = (story: Scenario): string => {
-    const line = findCause(story, diagnosed(story).before);
+    const line = mainCause(findCauses(story, diagnosed(story).before));
     return line === null ? '' : tell(line, 'en');
   };
   expect(causeOf(slowSnapshot)).toMatch(/^1's disk is slow/);
@@ -189,7 +189,7 @@ it('a fault that no server notices is the cause, and not the lines of the electi
   const causeOf = (...steps: readonly AuthoredStep[]): string => {
     const story = incident({ servers: 3 }, steps, '60s');
     const before = measure(story, { events: 1_000_000 });
-    const line = before === null ? null : findCause(story, before);
+    const line = before === null ? null : mainCause(findCauses(story, before));
     return line === null ? '' : tell(line, 'en');
   };
   expect(causeOf({ at: '10s', forget: [1, 2] }, { at: '20s', kill: 3 })).toBe(

@@ -19,6 +19,8 @@ beginRun: returns a run at virtual time 0. You can advance the run, inspect it, 
 breachOf: runs a story, and returns its first violation, or null if the story passes.
 capsuleOf: records a failure so that it can be reproduced after the code has changed.
 casesOf: >-
+  turns a story with `roll`, `sites`, `forEach` or `zooCfgFile` into its cases, each with a `name` and a `story` of plain steps. The function
+  gets the name of each file, and returns its text, as in `casesOf(story, (name) => readFileSync(name, 'utf8'))`. A file that cannot work keeps each case from passing.
 changeConfiguration: changes a shared configuration without losing a concurrent change.
 ClaimEvent: is an event as a claim receives it, with its virtual time (`atMs`) and the server or client at which it happened (`by`).
 ClaimInvariant: holds the options of `invariant` for claims that must hold in one story under random faults.
@@ -65,6 +67,8 @@ positionAfterEvent: returns the number after the slash of an intervention that d
 ProgramInvariant: holds the options of `invariant` for a client program. The program reports a violation by throwing an error.
 readCapsule: reads the contents of a `.zsim` file.
 readStory: >-
+  reads a story from YAML or JSON text. If the text is invalid, it throws a `ScenarioError` with the line and column. A `roll` or a site
+  becomes plain steps. A story with `forEach` or a `zooCfgFile` stays as it is written; give it to `casesOf`.
 RecipeClient: lists the methods that the recipes need from a client. Every ZooKeeper client library has such methods.
 replayCapsule: runs a capsule again, and compares the run with the recorded one.
 resolveScenario: validates a story and fills in its defaults. The result is what `runScenario` takes.

@@ -105,17 +105,13 @@ it.each(
   ),
 );
 
-it('has the contents of the two READMEs as its sidebar, and the other exports', () =>
+it('has the contents of the two READMEs as its sidebar', () =>
   onSite('manual/', async (page) => {
     const table = ['README.md', 'docs/README.md']
       .map((readme) => readFileSync(readme, 'utf8').split('\n## Contents\n\n')[1]?.split('\n\n')[0])
       .join('');
     const listed = [...table.matchAll(/\[(.+?)\]\(/g)].map(([, text]) => text);
-    expect(await page.locator('.VPSidebar a').allInnerTexts()).toEqual(
-      listed.toSpliced(listed.indexOf('API') + 1, 0, 'Other exports'),
-    );
-    await link(page, 'Other exports').click();
-    await page.locator('h1', { hasText: 'Other exports' }).waitFor();
+    expect(await page.locator('.VPSidebar a').allInnerTexts()).toEqual(listed);
   }));
 
 it.each([

@@ -11,18 +11,17 @@ import { isSiteName, sitesOf } from '../../story/sites/sites.ts';
 import { type Naming, THE_SITE, withIds } from '../../story/sites/withIds.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { inEachLanguage } from '../../text/translated.ts';
-import { changed, type Fields } from '../../story/parts.ts';
+import type { Fields } from '../../story/parts.ts';
 import { type Reading, withPlainSteps } from './procedure.ts';
 import { jointStartOf, withLastStart } from './startOrders.ts';
-import { stepsOf } from '../judge.ts';
+import { withIdleCopies } from './idleCopies.ts';
 import { type FileReader, withNamedFiles } from './namedFiles.ts';
 import type { LocalText } from '../../text/language.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { ScenarioError, type ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import { applySettings, parseSetting, type Setting } from '../../story/settings.ts';
-import { asWritten, originOf, writtenPath } from '../../story/origin.ts';
+import { writtenPath } from '../../story/origin.ts';
 import { checkScenario, isWritten } from '../../story/shape/checkScenario.ts';
-import { groupBy } from '../../../sim/data/groupBy.ts';
 import { playStory } from '../play.ts';
 import { say } from '../../text/message.ts';
 import { suggest } from '../../text/suggest.ts';
@@ -53,20 +52,6 @@ interface CaseOptions {
   readonly roll?: Fields | undefined;
   /** Making a case can take an election, so the others are left out. */
   readonly only?: { readonly name: string } | 'first' | undefined;
-}
-
-/** The copies of a step are optional, but one of them must have an effect. If none has, the first is judged as the step was written. */
-function withIdleCopies(story: Scenario): Scenario {
-  const copies = story.steps.filter((step) => step.optional === true && asWritten(step).optional !== true);
-  if (copies.length === 0) return story;
-  const seen = stepsOf(story).flatMap(({ outcome, path }) => (outcome === 'seen' ? [path?.[1]] : []));
-  const firsts = [...groupBy(copies, (step) => originOf(step)?.index)].flatMap(([index, [first]]) =>
-    seen.includes(index) ? [] : first,
-  );
-  const steps = story.steps.map((step) =>
-    firsts.includes(step) ? changed(step, { optional: undefined }) : step,
-  );
-  return { ...story, steps };
 }
 
 /** @returns The story with ids for its sites and with plain steps. @throws ScenarioError about the story as it is written. */

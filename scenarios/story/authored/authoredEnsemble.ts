@@ -67,8 +67,10 @@ interface AuthoredSurroundings {
   readonly extendedTypesEnabled?: boolean;
   /** How long followers and observers put off applying a commit, unless one of their clients waits; by default `0s`. */
   readonly followerLag?: Time;
-  /** Whether simulated clients expire their own sessions. By default they do from 3.9.3 on, except in format 1. */
+  /** Whether simulated clients expire their own sessions. By default they do from 3.9.3 on. */
   readonly clientExpiry?: boolean;
+  /** Whether a request that names no server waits for one that accepts its client; by default true. */
+  readonly clientWaits?: boolean;
   /** How long the machines have run before the story begins. Session ids contain it. */
   readonly uptimeMs?: number;
 }

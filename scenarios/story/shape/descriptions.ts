@@ -105,7 +105,9 @@ export const descriptions: Readonly<Record<string, string>> = {
   'ensemble.followerLag':
     'Followers and observers apply each commit this late, unless one of their clients waits for a write or a sync.',
   'ensemble.clientExpiry':
-    'Simulated clients expire their own session after 4/3 of the timeout. By default from 3.9.3 on, except in format 1.',
+    'Simulated clients expire their own session after 4/3 of the timeout. By default from 3.9.3 on.',
+  'ensemble.clientWaits':
+    'A request that names no server waits for one that accepts its client (default). If false, it is lost at the first that does not.',
   'ensemble.uptimeMs': 'How long the machines have run before the story begins. Session ids contain it.',
   sites: 'Names for groups of servers, by ids or patterns of host names. Or one pattern: *.{site}.example.',
   forEach:
@@ -119,7 +121,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   network: 'How long messages take.',
   'network.latency': 'The latency of every link; by default 500us..1500us.',
   'network.partitions':
-    'Packets on a cut link are dropped and arrive with the next retransmission (drop; default), or wait in a proxy and arrive at once (stall; default of format 1).',
+    'Packets on a cut link are dropped and arrive with the next retransmission (drop; default), or wait in a proxy and arrive at once (stall).',
   'network.giveUp': 'How long unacknowledged data waits before its connection is given up.',
   'network.links': 'Latency of single links, one direction each.',
   disk: 'How long disk operations take.',

@@ -93,6 +93,7 @@ export const ensembleShape = record(
     extendedTypesEnabled: { kind: 'boolean' },
     followerLag: time,
     clientExpiry: { kind: 'boolean' },
+    clientWaits: { kind: 'boolean' },
     uptimeMs: integer(0, 100_000_000_000_000),
   },
   [],

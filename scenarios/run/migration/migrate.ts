@@ -1,0 +1,138 @@
+/**
+ * The one migration of stories to format 3. Each reader of a story calls it, and so does each public function that takes one.
+ * Only a run shows whom a role means, or when a trigger fires, so a story that the older rules may affect is played once.
+ */
+import { zab } from '../../../model/index.ts';
+import { equalValues } from '../../../sim/data/equalValues.ts';
+import { caught } from '../../../sim/data/thrown.ts';
+import { AssertionError, type Fault } from '../../../sim/index.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { originOf, withOrigin } from '../../story/origin.ts';
+import { changed } from '../../story/parts.ts';
+import { clientIn, isService } from '../../story/resolve/clients.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { hasOpenEnd } from '../../story/resolve/resolveListed.ts';
+import { isWritten } from '../../story/shape/checkScenario.ts';
+import { duration } from '../../text/format.ts';
+import { endAheadOf, isProcedure, unwatched } from '../steadyEnd.ts';
+import { withIdleCopies } from '../written/idleCopies.ts';
+import { watchIdleSteps } from './idleSteps.ts';
+import { ImpliedEnds } from './impliedEnds.ts';
+import { rewritesOf } from './rewrites.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { countingLate, type Firing, firingsIn, sharedTriggersOf, withFirings } from './sharedTriggers.ts';
+
+/** A story whose servers loop must not hold up its reader. */
+const EVENTS_MAX = 2_000_000;
+
+const stored = new WeakMap<Scenario, Scenario>();
+
+/**
+ * @returns A story of format 3 with the same run. One with `roll`, `sites`, `forEach` or `zooCfgFile` is left to `casesOf`.
+ * @throws ScenarioError at the first mistake of an older story, with its path in that story.
+ */
+export function migrated(given: PlainStory): Scenario {
+  const old = asScenario(given);
+  const { zablab } = Object(old) as Partial<Scenario>;
+  if ((zablab !== 1 && zablab !== 2) || isWritten(old)) return old;
+  resolveScenario(old);
+  const story: Scenario = { ...old, zablab: 3, ...(zablab === 1 && defaultsOfFormat1(old)) };
+  const result = mayDiffer(story) ? withOldRules(story) : story;
+  stored.set(result, old);
+  return result;
+}
+
+/** The ends that a migration writes fit one run. Another seed or setting must be given to this story, which is then migrated again. */
+export const asStored = (story: Scenario): Scenario => stored.get(story) ?? story;
+
+const defaultsOfFormat1 = ({ ensemble, network }: Scenario): Partial<Scenario> => ({
+  ensemble: { ...ensemble, clientExpiry: ensemble.clientExpiry ?? false },
+  network: { ...network, partitions: network?.partitions ?? 'stall' },
+});
+
+const hasAny = (step: AuthoredStep, ...keys: readonly string[]): boolean => keys.some((key) => key in step);
+
+const namesNoServer = (step: AuthoredStep): boolean =>
+  isService(step) &&
+  Object.values(step).every(
+    (asked) => typeof (asked as { through?: unknown } | undefined)?.through !== 'number',
+  );
+
+/** Spares most stories the run. */
+function mayDiffer({ steps, ensemble, recorded = [] }: Scenario): boolean {
+  if (recorded.some((input) => 'do' in input) || steps.some(namesNoServer)) return true;
+  if (/loseName|localhost|127\.|::1/i.test(JSON.stringify([ensemble, steps]))) return true;
+  const faults = steps.filter(
+    (step) => clientIn(step) === null && !hasAny(step, 'expect', 'start', 'heal', 'resume'),
+  );
+  // Without a duration, each of these replaces the one before it in all formats.
+  return (
+    steps.some((step) => 'on' in step) ||
+    faults.some((step) => 'for' in step || !hasAny(step, 'kill', 'powerOff', 'restart', 'pause', 'partition'))
+  );
+}
+
+function withOldRules(story: Scenario): Scenario {
+  // Messages name the step that the user wrote.
+  const steps = story.steps.map((step, index) => withOrigin(step, originOf(step) ?? { index, part: step }));
+  const { latest, ends, idle } = rewritten({ ...story, steps });
+  const added = ends.steps;
+  if (latest.steps === steps && added.length + idle.length + ends.takenOver.size === 0)
+    return { ...latest, steps: story.steps };
+  // A fault that was begun again may have its effect only then.
+  const again = new Set(added.map((step) => originOf(step)?.index));
+  const whole = withIdleCopies({ ...latest, steps: [...optional(latest.steps, again), ...added] });
+  const shown = idle.filter((step) => !again.has(originOf(step)?.index));
+  return withEndOf(story, { ...whole, steps: [...optional(whole.steps, ends.takenOver), ...shown] });
+}
+
+/** @param indices - Of written steps. */
+const optional = (steps: readonly AuthoredStep[], indices: ReadonlySet<number | undefined>) =>
+  steps.map((step) => (indices.has(originOf(step)?.index) ? changed(step, { optional: true }) : step));
+
+/** Plays the story again after each change, until it needs only added steps. */
+function rewritten(story: Scenario): { latest: Scenario; ends: ImpliedEnds; idle: readonly AuthoredStep[] } {
+  const resolved = resolveScenario(story);
+  const isShared = sharedTriggersOf(resolved).length > 0;
+  const { run, next, ends, firings, idleSteps } = played(story, resolved, countingLate);
+  if (next !== null) return rewritten(next);
+  if (isShared && !equalValues(firings, played(story, resolved, zab).firings))
+    return rewritten(withFirings(story, resolved, run, firings));
+  return { latest: story, ends, idle: idleSteps() };
+}
+
+function played(story: Scenario, resolved: ResolvedScenario, protocol: typeof countingLate) {
+  const run = Object.assign(unwatched(resolved, protocol), { eventsMax: EVENTS_MAX });
+  const idleSteps = watchIdleSteps(resolved, run);
+  const ends = new ImpliedEnds(story, resolved, run);
+  const rewrites = rewritesOf(story, resolved);
+  const firings: Firing[] = [];
+  let next = null as Scenario | null;
+  function playUntil(untilUs: number): void {
+    while (next === null && !run.isCutShort) {
+      if (run.step(Math.min(untilUs, ends.dueUs - 1)) || (run.isDueNow && run.step(run.world.nowUs))) {
+        for (const { kind, data } of run.world.seen) if (kind === 'fault') ends.note(data as Fault);
+        firings.push(...firingsIn(run));
+        for (const rewrite of rewrites) next ??= rewrite(run);
+      } else if (ends.dueUs <= untilUs) run.world.waitUntil(ends.dueUs);
+      else return run.advance(untilUs);
+      ends.write();
+    }
+  }
+  // The run of the migrated story reports an assertion that fails.
+  caught(AssertionError, () => {
+    playUntil(resolved.run.untilUs);
+    if (hasOpenEnd(story) && next === null) playUntil(endAheadOf(run).untilUs);
+  });
+  return { run, next, ends, firings, idleSteps };
+}
+
+/** Without `until`, the expectations are judged after the last step, which must not become one of the added steps. */
+function withEndOf(old: Scenario, story: Scenario): Scenario {
+  if (old.until !== undefined || isProcedure(old)) return story;
+  const { untilUs } = resolveScenario(old).run;
+  const isMoved = resolveScenario(story).run.untilUs !== untilUs;
+  return isMoved ? { ...story, expectAt: old.expectAt ?? duration(untilUs) } : story;
+}

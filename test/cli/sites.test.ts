@@ -1,7 +1,7 @@
 /* oxlint-disable unicorn/no-thenable -- `then` is a word of the format: text, never a function */
 import { describe, expect, it } from 'vitest';
 import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
-import { jsonSchema } from '../../scenarios/story/shape/jsonSchema.ts';
+import { jsonSchema } from '../../tools/generate/source/jsonSchema.ts';
 import { casesOf } from '../../scenarios/run/written/cases.ts';
 import { linesWithIds } from '../../scenarios/story/sites/linesWithIds.ts';
 import { isValid } from '../scenarios/schemaValidator.ts';

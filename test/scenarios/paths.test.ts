@@ -1,7 +1,7 @@
 /** Stories and interventions take the paths and data that ZooKeeper takes. */
 import { expect, it } from 'vitest';
 import { pathMistake, sequentialPathMistake } from '../../model/index.ts';
-import { jsonSchema } from '../../scenarios/story/shape/jsonSchema.ts';
+import { jsonSchema } from '../../tools/generate/source/jsonSchema.ts';
 import { readOccurrence } from '../../scenarios/story/syntax/occurrence.ts';
 import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../api/index.ts';
 import { stories } from '../../scenarios/story/builtIn/stories.ts';
 import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
-import { jsonSchema } from '../../scenarios/story/shape/jsonSchema.ts';
+import { jsonSchema } from '../../tools/generate/source/jsonSchema.ts';
 import { isValid } from './schemaValidator.ts';
 
 const file = new URL('../../scenarios/scenario.schema.json', import.meta.url);

@@ -1,6 +1,6 @@
 /** Writes `scenarios/scenario.schema.json` from the table of shapes, the shapes of messages and the types of claims; tests say when that is due. */
 import { writeFileSync } from 'node:fs';
-import { jsonSchema } from '../../../scenarios/story/shape/jsonSchema.ts';
+import { jsonSchema } from './jsonSchema.ts';
 import { claimTypesSource } from './claimTypes.ts';
 import { messageShapesSource } from './messageShapes.ts';
 

@@ -1,5 +1,5 @@
 /** What an editor shows beside each key of a story, by place. */
-import { verbRecords } from '../verbs/all.ts';
+import { verbRecords } from '../../../scenarios/story/verbs/all.ts';
 
 const ofVerbs = Object.entries(verbRecords).flatMap(([verb, { description, takes, fields }]) => [
   [`step.${verb}`, description] as const,

@@ -1,11 +1,16 @@
 /** The JSON Schema of the story format, for editors: written from the table that the checker reads. */
 import { publishedReleases } from '../../../model/nearestRelease.ts';
 import { descriptions } from './descriptions.ts';
-import { expectationShape } from './expectationShape.ts';
-import { latency } from './latencyShape.ts';
-import { writtenKeys, writtenShape, writtenStepShape, zooCfgFile } from './scenarioShape.ts';
-import type { RecordShape, Shape } from './shape.ts';
-import { ensembleShape } from './ensembleShape.ts';
+import { expectationShape } from '../../../scenarios/story/shape/expectationShape.ts';
+import { latency } from '../../../scenarios/story/shape/latencyShape.ts';
+import {
+  writtenKeys,
+  writtenShape,
+  writtenStepShape,
+  zooCfgFile,
+} from '../../../scenarios/story/shape/scenarioShape.ts';
+import type { RecordShape, Shape } from '../../../scenarios/story/shape/shape.ts';
+import { ensembleShape } from '../../../scenarios/story/shape/ensembleShape.ts';
 
 type Schema = Readonly<Record<string, unknown>>;
 

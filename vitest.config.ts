@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
 import { Figures } from './test/support/figures.ts';
+import { NIGHTLY, SLOW } from './test/support/levels.ts';
 import { LongestFirst } from './test/support/longestFirst.ts';
 
 const root = import.meta.dirname;
@@ -28,13 +29,18 @@ const seedOr = (otherwise: number) => ({
   ZABLAB_PROPERTY_SEED: process.env['ZABLAB_PROPERTY_SEED'] ?? String(otherwise),
 });
 
-/** CI runs more cases than `npm test`, and fewer than `npm run test:full` (`test/support/amount.ts`). */
-const isOfCi = process.env['ZABLAB_BRIEF'] !== undefined;
-const [fewCases, allCases] = isOfCi ? [{}, {}] : [{ ZABLAB_QUICK: 'yes' }, { ZABLAB_FULL: 'yes' }];
-/** With the cases of CI, the files of `npm test` take longer too, and share the cores with two other jobs. */
-const isQuickAndAlone = (mode: string) => mode === 'test' && !isOfCi;
+/** `--mode ci` has the files that CI runs after `npm test`, and `--mode full` all. Other modes, such as `coverage`, have those of `npm test`. */
+function filesOf(mode: string) {
+  if (mode === 'ci') return { include: SLOW, exclude: [...configDefaults.exclude, ...NIGHTLY] };
+  return {
+    include: ['test/**/*.test.ts'],
+    exclude: [...configDefaults.exclude, ...(mode === 'full' ? [] : SLOW)],
+  };
+}
 
-/** `vitest run --mode full` adds `test/full`: what takes longer, or wants more than a fresh machine has. `--mode coverage` counts lines. */
+/** With `ZABLAB_BRIEF`, `--mode full` runs only the sample of each file, too (`test/support/amount.ts`). */
+const allCases = process.env['ZABLAB_BRIEF'] === undefined ? { ZABLAB_FULL: 'yes' } : {};
+
 export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
   test: {
@@ -48,15 +54,11 @@ export default defineConfig(({ mode }) => ({
       '--max-semi-space-size=64',
       '--single-threaded-gc',
     ],
-    include: ['test/**/*.test.ts'],
-    exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
+    ...filesOf(mode),
     setupFiles: ['test/support/propertySeed.ts', 'test/support/cpuTime.ts', 'test/support/errorMessages.ts'],
-    env:
-      mode === 'full'
-        ? { ...allCases, ...seedOr(randomInt(2 ** 31)) }
-        : { ...(mode === 'test' && fewCases), ...seedOr(20_261_121) },
+    env: mode === 'full' ? { ...allCases, ...seedOr(randomInt(2 ** 31)) } : seedOr(20_261_121),
     // By default vitest leaves one core idle, which is half of a two-core machine. Many slow tests wait for real clients.
-    maxWorkers: availableParallelism() + (mode === 'full' ? 1 : 0),
+    maxWorkers: availableParallelism() + (mode === 'full' || mode === 'ci' ? 1 : 0),
     reporters: [new Figures(), 'default'],
     coverage: {
       enabled: mode === 'coverage',
@@ -72,8 +74,8 @@ export default defineConfig(({ mode }) => ({
     isolate: false,
     server: { deps: { external: [/\/dist\//] } },
     // These limits are for tests that hang. A busy machine must not reach them.
-    testTimeout: isQuickAndAlone(mode) ? 60_000 : 900_000,
-    expect: { poll: { timeout: isQuickAndAlone(mode) ? 20_000 : 120_000 } },
-    hookTimeout: isQuickAndAlone(mode) ? 120_000 : 900_000,
+    testTimeout: mode === 'test' ? 60_000 : 900_000,
+    expect: { poll: { timeout: mode === 'test' ? 20_000 : 120_000 } },
+    hookTimeout: mode === 'test' ? 120_000 : 900_000,
   },
 }));

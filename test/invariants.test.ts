@@ -7,8 +7,8 @@ import { describe, expect, it } from 'vitest';
 import { always, anyStory, assertHolds, type Claim, type Scenario, sometimes } from 'zablab/vitest';
 import { checked } from './support/checked.ts';
 
-const isQuick = process.env['ZABLAB_QUICK'] !== undefined;
-const runs = process.env['ZABLAB_FULL'] === undefined ? (isQuick ? 15 : 40) : 400;
+const isFull = process.env['ZABLAB_FULL'] !== undefined;
+const runs = isFull ? 400 : 15;
 const stories = (...variants: string[]) =>
   anyStory({ servers: [3, 4], observersMax: 0, faultsMax: 4, busyMs: 2_000, tailMs: 3_000, variants });
 
@@ -139,7 +139,7 @@ function violates(story: Scenario, claim: Claim): boolean {
   }
 }
 
-describe.each(isQuick ? promises.slice(-1) : promises)('$name', ({ claim, bug, story: written }) => {
+describe.each(isFull ? promises : promises.slice(-1))('$name', ({ claim, bug, story: written }) => {
   it(`is violated by ${bug}, in a few steps`, async () => {
     const holds = fc.property(
       written ? fc.constant(written) : stories(bug),

@@ -39,6 +39,7 @@ jobs:
           - test:full -- --shard=3/4
           - test:full -- --shard=4/4
           - test:coverage
+          - bench:guard
     runs-on: ubuntu-latest
     # The tests with real clients are written for the packages of this release.
     container:
@@ -52,7 +53,7 @@ jobs:
       - uses: actions/checkout@v7
       # The test of the installation clones this checkout, which another user owns.
       - run: git config --global --add safe.directory '*'
-      - run: .ci/tools
+      - run: .ci/tools full
       - run: apt-get install --yes --no-install-recommends chromium
       - run: npm ci
       - run: npm run ${{ matrix.part }}
@@ -62,6 +63,42 @@ jobs:
           minutes=$((($(date +%s) - BEGAN) / 60))
           echo "This part took $minutes of 90 minutes." | tee -a "$GITHUB_STEP_SUMMARY"
           if [ "$minutes" -ge 45 ]; then echo "::warning::This part takes over half of its limit: add a shard."; fi
+
+  # The samples of the slow tests that need only Node and the browser, and each way to install.
+  systems:
+    needs: seed
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    env:
+      ZABLAB_PROPERTY_SEED: ${{ needs.seed.outputs.seed }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          cache: npm
+      - run: npm ci
+      - run: npx vitest run --mode full --exclude "test/full/*.test.ts" --exclude "test/full/apps/**/real{*,/*}.test.ts"
+        env:
+          ZABLAB_BRIEF: 'yes'
+      - run: npm run test:install
+
+  loopback:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          cache: npm
+      - run: npm ci
+      # As root, which may make a network namespace.
+      - run: sudo --preserve-env env "PATH=$PATH" .ci/loopback
 
   # With all bugs off, no search may find anything. One worker, so that 15 minutes are about 15 CPU minutes.
   harm:

@@ -1,4 +1,4 @@
-# Runs the tests on each system.
+# Runs `.ci/run` on Linux, and the quick tests and the checks on the other systems. The workflow "full" has the remaining tests.
 name: test
 
 on: [push, pull_request]
@@ -7,13 +7,27 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  ci:
+    runs-on: ubuntu-latest
+    # The tests with real servers are written for the packages of this release.
+    container:
+      image: node:26-bookworm
+      options: --init
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v7
+      # The test of the installation clones this checkout, which another user owns.
+      - run: git config --global --add safe.directory '*'
+      - run: apt-get update && apt-get install --yes --no-install-recommends chromium
+      - run: .ci/run
+
+  systems:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -22,16 +36,5 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      # As root, which may make a network namespace.
-      - if: ${{ runner.os == 'Linux' }}
-        run: |
-          sudo --preserve-env env "PATH=$PATH" .ci/loopback
-          sudo chown --recursive "$USER" .
-      # The slow tests that need only Node and the browser.
-      - run: npx vitest run --mode full --exclude "test/full/*.test.ts" --exclude "test/full/apps/**/real{*,/*}.test.ts" test/full
-        env:
-          ZABLAB_BRIEF: 'yes'
-          ZABLAB_PROPERTY_SEED: 20261121
       - run: npm run check
       - run: npm run check:package
-      - run: npm run test:install

@@ -3,13 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
-import { isFull, oneIn } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { pagesIn } from './manual.ts';
 
 export const tutorials = pagesIn('tutorials', 'zh-CN/tutorials');
-
-/** The tutorials that `install.test.ts` follows. */
-export const withInstalledPackage = oneIn(3, pagesIn('tutorials'));
 
 /** Lines are broken by the width of the terminal. */
 const unbroken = (text: string): string => text.replaceAll(/\s+/g, '');

@@ -16,12 +16,14 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../scenarios/run/version.ts';
 import { folderWith, repository } from '../cli/host.ts';
 import { codeOf } from '../docs/codeOf.ts';
-import { expectExcerpt, followTutorial, withInstalledPackage } from '../docs/tutorial.ts';
-import { oneIn } from '../support/amount.ts';
+import { pagesIn } from '../docs/manual.ts';
+import { expectExcerpt, followTutorial } from '../docs/tutorial.ts';
+import { slowCase } from '../support/amount.ts';
 
 const page = readFileSync('docs/guides/install.md', 'utf8')
   .replaceAll('https://git.example.org/zablab.git', pathToFileURL(repository).href)
   .replace('#COMMIT', `#${execSync('git rev-parse HEAD', { encoding: 'utf8' }).trim()}`);
+const tutorials = pagesIn('tutorials');
 const folder = folderWith({});
 afterAll(() => folder.remove(), 300_000);
 
@@ -94,13 +96,14 @@ describe('from a tarball', () => {
     expectItWorks(project);
   }, 900_000);
 
-  it('for all projects', () => {
+  slowCase('for all projects', () => {
     expect(follow('For all projects', project)).toContain(`zablab ${VERSION}`);
   });
 
-  it.each(withInstalledPackage)('%s, with the global command', (tutorial) => {
-    expect(followTutorial(tutorial, mkdtempSync(join(folder.path, 'empty-')), env)).toBeGreaterThan(2);
-  });
+  for (const tutorial of tutorials)
+    slowCase(`${tutorial}, with the global command`, () => {
+      expect(followTutorial(tutorial, mkdtempSync(join(folder.path, 'empty-')), env)).toBeGreaterThan(2);
+    });
 
   /** npm takes long to resolve and unpack the tarball. With these files it has only to check them, and to add the other packages. */
   function copyInstalled(path: string): void {
@@ -119,11 +122,12 @@ describe('from a tarball', () => {
     (name) => name !== 'team' && existsSync(join('docs/examples', name, 'package.json')),
   );
 
-  it.each(oneIn(4, examples, 2))('the example %s', (name) => {
-    expect(testExample(name)).toMatch(/pass|✓/);
-  });
+  for (const name of examples)
+    slowCase(`the example ${name}`, () => {
+      expect(testExample(name)).toMatch(/pass|✓/);
+    });
 
-  it('the example team prints what its guide shows', () => {
+  slowCase('the example team prints what its guide shows', () => {
     expectExcerpt('docs/guides/ci.md', codeOf('docs/guides/ci.md', 'text'), testExample('team'));
   });
 
@@ -142,7 +146,7 @@ describe('from a tarball', () => {
     return path;
   }
 
-  it('with jest and fast-check 4', () => {
+  slowCase('with jest and fast-check 4', () => {
     const path = projectWith('with-jest', 'one.test.js', tests.replaceAll('load(', 'require('));
     const [, example = ''] =
       /```cjs\n([^]*?)```/.exec(readFileSync('docs/reference/invariants.md', 'utf8')) ?? [];
@@ -151,13 +155,13 @@ describe('from a tarball', () => {
     expect(typed('npx --no-install jest 2>&1', path)).toContain('7 passed');
   });
 
-  it('with vitest 5 and fast-check 5', () => {
+  slowCase('with vitest 5 and fast-check 5', () => {
     const path = projectWith('with-vitest', 'one.test.mjs', ofVitest);
     const lines = 'npm install --save-dev vitest@5 fast-check@5\nnpx --no-install vitest run';
     expect(typed(lines, path)).toContain('8 passed');
   });
 
-  it('with pnpm, vitest 5 and fast-check 4', () => {
+  slowCase('with pnpm, vitest 5 and fast-check 4', () => {
     const path = newProject('with-pnpm');
     copyFileSync(join(project, tarball), join(path, tarball));
     writeFileSync(join(path, 'one.test.mjs'), ofVitest);
@@ -170,11 +174,15 @@ describe('from a tarball', () => {
   });
 });
 
-it('from a Git URL', () => {
-  const project = newProject('other-project');
-  follow('From a Git URL', project);
-  expectItWorks(project);
-  const PATH = `${join(project, 'node_modules/.bin')}${delimiter}${env.PATH}`;
-  for (const tutorial of withInstalledPackage)
-    followTutorial(tutorial, mkdtempSync(join(project, 'empty-')), { ...env, PATH });
-}, 900_000);
+slowCase(
+  'from a Git URL',
+  () => {
+    const project = newProject('other-project');
+    follow('From a Git URL', project);
+    expectItWorks(project);
+    const PATH = `${join(project, 'node_modules/.bin')}${delimiter}${env.PATH}`;
+    for (const tutorial of tutorials)
+      followTutorial(tutorial, mkdtempSync(join(project, 'empty-')), { ...env, PATH });
+  },
+  900_000,
+);

@@ -22,24 +22,6 @@ export function buildFor(tests: readonly string[]): Build {
   return texts.some((text) => NAMES_PAGE.test(text)) ? 'all' : 'without-page';
 }
 
-/** A module of sockets, a part of zablab that has one, or a command that listens. */
-const OPENS_SOCKETS =
-  /node:(?:net|https?|dgram)'|\/cli\/(?:live\/serve|entries\/serve|real)\b|zablab\/serve|\['(?:serve|view)'|'--(?:exec|real|port)'/;
-
-/** For `.ci/loopback`. `system.ts` only asks what the system can do, and `tools` only name commands. */
-export const opensSockets = (test: string): boolean =>
-  textsOf([test]).some(
-    (text) => !/^(?:tools|test.support.system\.ts)/.test(text) && OPENS_SOCKETS.test(text),
-  );
-
-/** For `.ci/run`, which runs the other cases of these files. */
-export const hasMoreCases = (test: string): boolean =>
-  textsOf([test]).some(
-    (text) =>
-      /import \{[^}]*\b(?:isQuick|quickly|slowCase)\b|env\S+ZABLAB_QUICK/.test(text) &&
-      !text.startsWith('test/support/amount'),
-  );
-
 /** @returns The path and text of each test, and of each file of `test`, `tools` and `bench` that it imports, also indirectly. */
 function textsOf(tests: readonly string[]): readonly string[] {
   const files = new Set(tests.map((test) => resolve(root, test)));

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 
-/** @returns The path of that version of Node: the one that `.ci/tools` has installed, or else the one on npm. */
+/** @returns The path of that version of Node: the one that `.ci/tools full` has installed, or else the one on npm. */
 export function otherNode(major: number): string {
   const installed = resolve(`node_modules/.cache/node-${major}/bin/node`);
   const command = `npm exec --yes --package=node@${major} -- node -p process.execPath`;

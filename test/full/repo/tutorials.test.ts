@@ -4,7 +4,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { folderWith } from '../../cli/terminal.ts';
 import { pagesIn } from '../../docs/manual.ts';
-import { followTutorial, tutorials, withInstalledPackage } from '../../docs/tutorial.ts';
+import { followTutorial, tutorials } from '../../docs/tutorial.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
 
 const command = `"${process.execPath}" "${resolve('dist/bin/main.cjs')}"`;
@@ -32,14 +32,14 @@ function newProject(): string {
   return path;
 }
 
-it.each(oneIn(2, tutorials).filter((page) => isFull || !withInstalledPackage.includes(page)))(
-  '%s',
-  (page) => {
-    expect(followTutorial(page, newFolder(), env)).toBeGreaterThan(2);
-  },
-);
+it.each(oneIn(2, tutorials))('%s', (page) => {
+  expect(followTutorial(page, newFolder(), env)).toBeGreaterThan(2);
+});
 
-it.each(pagesIn('guides'))('%s', (page) => {
+/** Their searches are long, and the tutorials type the same commands. */
+const NIGHTLY_GUIDES = ['docs/guides/fuzzing.md', 'docs/guides/invariants.md'];
+
+it.each(pagesIn('guides').filter((page) => isFull || !NIGHTLY_GUIDES.includes(page)))('%s', (page) => {
   // Where the page is served elsewhere, `zablab view` prints its link and ends.
   followTutorial(page, newProject(), { ...env, ZABLAB_PAGE: 'https://example.org/' });
 });

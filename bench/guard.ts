@@ -1,6 +1,6 @@
 /**
- * `npm run bench:guard`: a short part of the benchmark, compared with recorded values. CI prints the table. It fails for no timing: machines
- * and neighbours differ, so a row that is much slower is a reason to run `npm run bench`, and no proof.
+ * `npm run bench:guard`: a short part of the benchmark, compared with recorded values. The nightly run prints the table. It fails for no timing:
+ * machines and neighbours differ, so a row that is much slower is a reason to run `npm run bench`, and no proof.
  */
 import { styleText } from 'node:util';
 import { fuzzCase } from '../api/library.ts';

@@ -20,6 +20,7 @@ const configuration = [
   'test/support/coverageOfBuilt.ts',
   'test/support/cpuTime.ts',
   'test/support/figures.ts',
+  'test/support/levels.ts',
   'test/support/longestFirst.ts',
   'test/support/seconds.json',
   '.oxlintrc.json',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { buildFor, opensSockets } from './buildFor.ts';
+import { buildFor } from './buildFor.ts';
 
 it.each([
   ['test/model/server.test.ts', 'modules'],
@@ -15,13 +15,4 @@ it.each([
 it('several tests get what any of them needs, and unknown ones everything', () => {
   expect(buildFor(['test/model/server.test.ts', 'test/full/cli/campaign.test.ts'])).toBe('without-page');
   expect(buildFor([])).toBe('all');
-});
-
-it.each([
-  ['test/apps/serve/controlPort.test.ts', true],
-  ['test/apps/conform/lockstep.test.ts', true],
-  ['test/browser/firstScreen.test.ts', true],
-  ['test/sim/digest.test.ts', false],
-])('whether %s opens sockets: %s', (test, opens) => {
-  expect(opensSockets(test)).toBe(opens);
 });

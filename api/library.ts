@@ -32,7 +32,7 @@ import * as replays from '../search/capsule/replay.ts';
 import type { Replay, ReplayOptions } from '../search/capsule/replay.ts';
 import * as cases from '../search/fuzz/fuzzCase.ts';
 import type { FuzzOptions } from '../search/fuzz/swarm.ts';
-import { profileNames, searchNames } from '../search/fuzz/swarmSettings.ts';
+import { isMixed, profileNames, searchNames } from '../search/fuzz/swarmSettings.ts';
 import * as shrinking from '../search/shrink/shrink.ts';
 import type { PlayOptions } from '../scenarios/run/play.ts';
 import type { Capsule } from '../search/capsule/capsule.ts';
@@ -87,7 +87,6 @@ const fuzzRules: OptionRules<FuzzOptions> = {
   variants: areVariants,
   bugs: isOneOf(bugModes),
   search: isOneOf(searchNames),
-  stopsEarly: isBoolean,
   isFull: isBoolean,
   settings: isListOf(["'tickTime=500'", isText[1]]),
 };
@@ -102,6 +101,11 @@ const caseRules: OptionRules<CaseOptions> = {
 /** Draws and runs the story of a seed. The same options and seed give the same run everywhere. */
 export function fuzzCase(options: FuzzOptions, seed: string, limits: CaseOptions = {}): FuzzCase {
   checkOptions('fuzzCase', options, fuzzRules, ['profile']);
+  if (isMixed(options.profile))
+    checkArgument('fuzzCase', 'search', options.search, [
+      `none with the profile '${options.profile}'`,
+      (search) => search === undefined,
+    ]);
   checkArgument('fuzzCase', 'seed', seed, isText);
   checkOptions('fuzzCase', limits, caseRules);
   return cases.fuzzCase(options, seed, limits);

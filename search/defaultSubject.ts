@@ -8,7 +8,6 @@ import { anyFaults } from './guided/anyFaults.ts';
 import { withGuidedRuns } from './guided/guidedRuns.ts';
 import { GUIDED_EVENTS, modelSpace } from './guided/modelSpace.ts';
 import { clientsSubject, type PlayMain } from './programs/builtIn.ts';
-import { seedOfAllKinds } from './programs/drawFaults.ts';
 import { drawRareProgram } from './programs/drawRarePrograms.ts';
 import type { Drawn, Subject } from './subject.ts';
 import { modelSubject } from './subjects/stories.ts';
@@ -46,7 +45,7 @@ function withPrograms(model: Subject, options: ProfileOptions, playMain: PlayMai
     draw(seed) {
       const choices = new RandomChoices(seed, 'workload');
       if (!choices.chance(PROGRAMS_PERCENT)) return model.draw(seed);
-      const drawn = clients.draw(seedOfAllKinds(seed));
+      const drawn = clients.draw(seed);
       // The answers that rare programs expect depend on their own faults.
       return isLimited(options) ? drawn : drawRareProgram(drawn, options, seed);
     },

@@ -26,4 +26,4 @@ const playMain: PlayMain = async (main, story, options) => {
 
 /** As `zablab fuzz` without options, or with only `--bug`, `--bugs` and `--find`. */
 export const defaultSearch = (options: Omit<ProfileOptions, 'profile'>): Subject =>
-  profileSubject({ ...options, profile: 'all', stopsEarly: true }, playMain);
+  profileSubject({ ...options, profile: 'all' }, playMain);

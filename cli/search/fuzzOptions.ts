@@ -13,7 +13,7 @@ import type { Account } from '../../scenarios/run/account/account.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { unknownRelease } from '../../scenarios/story/words/wordProblem.ts';
 import { drawStory } from '../../search/fuzz/drawStory.ts';
-import type { ProfileName } from '../../search/fuzz/swarmSettings.ts';
+import { isMixed, type ProfileName } from '../../search/fuzz/swarmSettings.ts';
 import { type StandIn, standInFor } from '../../scenarios/story/resolve/standIns.ts';
 import { drawSwarm, type FuzzOptions, optionsOfBug } from '../../search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -136,9 +136,8 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const typed = forGeneratedStory(options);
   const { bug, find, settings, search, ...given } = readSearch(typed, typed.release !== undefined);
   // `all` mixes the searches. A single one belongs to a named profile.
-  const profile = given.profile ?? (search === undefined ? 'all' : (bug?.profile ?? 'everything'));
-  const isMixed = profile === 'all' || profile === 'reconfig';
-  if (search !== undefined && isMixed) throw conflict(`--profile ${profile}`, '--search');
+  const profile = given.profile ?? (search === undefined ? 'all' : (bug?.profile ?? 'writes'));
+  if (search !== undefined && isMixed(profile)) throw conflict(`--profile ${profile}`, '--search');
   requireTaken(searchOptions, typed, profile === 'clients' ? profile : 'model', (option) =>
     profile === 'clients'
       ? conflict('--profile clients', option)
@@ -148,7 +147,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
   requireForEveryRun(settings);
   const bugs = typed.bugs === undefined ? given.usualBugs : oneOf(bugModes)(typed.bugs, '--bugs');
-  const ofBug = isMixed && bug !== null ? optionsOfBug(bug) : null;
+  const ofBug = isMixed(profile) && bug !== null ? optionsOfBug(bug) : null;
   const variants = ofBug?.variants ?? bug?.variants ?? [];
   const drawn: Omit<FuzzOptions, 'profile'> = {
     ...(settings.length === 0 ? {} : { settings }),
@@ -157,8 +156,6 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
     ...(ofBug?.isAlsoInNewest === true && typed.release === undefined && { isAlsoInNewest: true }),
     ...(bugs === null ? {} : { bugs }),
     ...(variants.length === 0 ? {} : { variants }),
-    // A single run is repeated to look at it: it may have failed late, in a campaign of whole runs.
-    ...(typed.full === true || typed.only !== undefined ? {} : { stopsEarly: true }),
     ...given.passed,
   };
   const isLimited = ['runs', 'for', 'only', 'shard', 'results', 'queue'].some((key) => key in typed);

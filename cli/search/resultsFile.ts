@@ -56,8 +56,7 @@ export class ResultsFile implements ChunkStore {
     const words = drawOptions.map((word, index) =>
       index === 0 && content.length > 0 ? relative(place.directory, resolve(place.directory, word)) : word,
     );
-    // `--only` plays a run to its end, and so may give it another digest.
-    const identity = JSON.stringify([build, ...words, ...content, 'stopsEarly' in options]);
+    const identity = JSON.stringify([build, ...words, ...content]);
     const campaign = createHash('sha256').update(identity).digest('hex').slice(0, 16);
     this.campaign = campaign;
     this.file = openOutput(shown, '--results', place, 'append');

@@ -6,8 +6,7 @@ import type { AuthoredLatency } from '../../scenarios/story/authored/scenario.ts
 import type { Swarm } from './swarm.ts';
 
 export function describeSwarm(swarm: Swarm): readonly FuzzMessage[] {
-  const { servers, observers, groups, untrusted, tickTime, initLimit, syncLimit, snapCount, counterMax } =
-    swarm;
+  const { servers, observers, groups, tickTime, initLimit, syncLimit, snapCount, counterMax } = swarm;
   const { clients, bursts, steadyMs, disturbances, kinds, aimedPercent, busyMs, core } = swarm;
   const latencies = {
     network: latencyOf(swarm.latency),
@@ -15,7 +14,7 @@ export function describeSwarm(swarm: Swarm): readonly FuzzMessage[] {
     handOver: latencyOf(swarm.handOver),
   };
   return [
-    { id: 'swarm.ensemble', params: { servers, observers, isWeighted: groups !== null, untrusted } },
+    { id: 'swarm.ensemble', params: { servers, observers, isWeighted: groups !== null } },
     { id: 'swarm.times', params: { tickTime, initLimit, syncLimit } },
     { id: 'swarm.limits', params: { snapCount, counterMax } },
     { id: 'swarm.latencies', params: latencies },

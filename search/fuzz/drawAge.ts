@@ -1,4 +1,4 @@
-/** Some runs of the profile `all` begin where an ensemble is after years: shortly before a counter needs another digit, bit or byte. */
+/** Some runs begin where an ensemble is after years: shortly before a counter needs another digit, bit or byte. */
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { upTo } from './drawParts.ts';
 import type { SwarmSettings } from './swarmSettings.ts';

@@ -18,7 +18,7 @@ export const changesMembers = (
   servers > 2 && rulesOf(release).knowsReconfig && new RandomChoices(seed, 'changes members').chance(SHARE);
 
 /**
- * @param drawn - A run of the profile `all`, whose latencies, limits and requests are kept.
+ * @param drawn - A run whose latencies, limits and requests are kept.
  * @param kinds - The kinds of faults that were drawn for it.
  */
 export function drawMembers<Drawn extends SwarmSettings>(

@@ -1,11 +1,11 @@
-/** The profile `all`: ensemble, workload, schedule and kinds of faults of a run are drawn independently of each other. */
+/** Ensemble, workload, schedule and kinds of faults of a run are drawn independently of each other. */
 import { losesData } from '../../scenarios/story/verbs/faults.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { AuthoredServerList } from '../../scenarios/story/authored/authoredEnsemble.ts';
 import { DISTURBANCE_MS } from './disturbances/context.ts';
-import { type DisturbanceName, disturbancesOfPhases } from './disturbances/disturbances.ts';
+import { type DisturbanceName, disturbancesOf, disturbancesOfPhases } from './disturbances/disturbances.ts';
 import { drawSessionSettings, REQUEST_KINDS } from './drawSessions.ts';
-import type { SwarmSettings } from './swarmSettings.ts';
+import { isMixed, type ProfileName, type SearchName, type SwarmSettings } from './swarmSettings.ts';
 
 type Parts = Omit<SwarmSettings, 'kinds'> & { readonly kinds: readonly DisturbanceName[] };
 
@@ -48,7 +48,7 @@ const SHARES = {
 
 type Schedule = keyof typeof SHARES;
 
-/** A run whose members change gets another schedule, and keeps limits and requests of this one. The seeds of the profile `reconfig` mean these. */
+/** A run whose members change gets another schedule, and keeps limits and requests of this one. */
 const SHARES_BEFORE_CHANGES = {
   timed: 20,
   phases: 8,
@@ -73,25 +73,53 @@ const OF_CLIENTS: readonly Schedule[] = [
   'readOnlyServer',
 ];
 
-/** @param drawn - Its latencies, limits and kinds of faults are kept. @param given - The number of voters, if it is not drawn. */
+/** Of the profiles that are not mixed, only the named one has these schedules. */
+const OWN_SCHEDULES: Readonly<Partial<Record<Schedule, ProfileName>>> = {
+  ...Object.fromEntries(OF_CLIENTS.map((way) => [way, 'sessions'])),
+  interruptedElections: 'elections',
+  neededDisk: 'disk',
+};
+
+function hasSchedule(profile: ProfileName, search: SearchName, way: Schedule): boolean {
+  if (isMixed(profile)) return true;
+  if (search !== 'phases') return way === 'timed';
+  return way !== 'timed' && (OWN_SCHEDULES[way] ?? profile) === profile;
+}
+
+interface Asked {
+  /** The number of voters, if it is not drawn. */
+  readonly servers: number | undefined;
+  readonly search: SearchName | undefined;
+}
+
+/** @param drawn - Its latencies, limits and kinds of faults are kept. */
 export function drawParts(
   drawn: Parts,
-  given: number | undefined,
+  { servers: given, search = 'swarm' }: Asked,
   seed: string,
   members: keyof typeof SCHEDULES,
 ): Parts {
   const choices = new RandomChoices(seed, 'parts');
-  const size = given ?? (drawn.groups !== null && choices.chance(30) ? drawn.servers : choices.pick(SIZES));
-  const way = size < 3 ? 'timed' : choices.pick(SCHEDULES[members]);
+  const { profile } = drawn;
+  // Most faults of a profile need links, or a quorum without the server that they hit.
+  const sizes = SIZES.filter((size) => size > 2 || isMixed(profile));
+  const size = given ?? (drawn.groups !== null && choices.chance(30) ? drawn.servers : choices.pick(sizes));
+  const ways = SCHEDULES[members].filter((way) => hasSchedule(profile, search, way));
+  const way = size > 2 ? choices.pick(ways) : search === 'phases' ? 'phases' : 'timed';
   const isOfClients = OF_CLIENTS.includes(way);
   const isSmall = members === 'fixed' && given === undefined && isOfClients;
   const servers = isSmall ? 3 : size;
   const isSame = servers === drawn.servers;
   const observers = servers > 1 && choices.chance(isOfClients ? 10 : way === 'comeback' ? 75 : 30) ? 1 : 0;
-  const hasZnodes = isOfClients || choices.chance(way === 'timed' ? 55 : way === 'phases' ? 35 : 10);
-  const schedule = drawSchedule(choices, drawn, servers, way, members);
+  const hasZnodes = isMixed(profile)
+    ? isOfClients || choices.chance(way === 'timed' ? 55 : way === 'phases' ? 35 : 10)
+    : profile === 'sessions';
+  const schedule =
+    way === 'timed'
+      ? drawTimed(choices, drawn, servers, search)
+      : drawPhased(choices, drawn, servers, way, members);
   const ids = upTo(servers + observers);
-  const isWeighted = isSame && schedule.search === undefined && drawn.groups !== null;
+  const isWeighted = isSame && way === 'timed' && drawn.groups !== null;
   return {
     ...drawn,
     servers,
@@ -114,25 +142,56 @@ export function drawParts(
 const others = (ids: readonly number[], without: number): readonly number[] =>
   ids.filter((id) => id !== without);
 
-function drawSchedule(
+/** With fewer than three servers, no quorum has what a damaged log has lost. */
+const survivable = (kinds: readonly DisturbanceName[], servers: number): readonly DisturbanceName[] =>
+  kinds.filter((kind) => servers > 2 || !losesData(kind));
+
+const drawBrief = (choices: RandomChoices): Partial<Parts> => ({
+  busyMs: DISTURBANCE_MS + choices.pick([1_000, 2_000, 4_000]),
+  tickTime: choices.pick([200, 200, 400]),
+  initLimit: choices.between(3, 5),
+  syncLimit: choices.between(2, 3),
+});
+
+/** Two leaders overlap for longer than a session lasts only if the ticks are long. */
+const OF_SPLIT_BRAIN = {
+  busyMs: 60_000,
+  tickTime: 500,
+  syncLimit: 4,
+  disturbances: 12,
+  aimedPercent: 30,
+  steadyMs: 1_000,
+} as const;
+
+function drawTimed(
   choices: RandomChoices,
   drawn: Parts,
   servers: number,
-  way: Schedule,
+  search: SearchName,
+): Partial<Parts> {
+  const timed = {
+    ...drawBrief(choices),
+    ...(drawn.profile === 'split-brain' && OF_SPLIT_BRAIN),
+    ...(search !== 'swarm' && { search }),
+  };
+  const ofProfile = disturbancesOf(drawn.profile);
+  if (search === 'random')
+    return { ...timed, kinds: survivable([...new Set(ofProfile)], servers), aimedPercent: 0 };
+  // A server that crashes hides that its disk has failed, so some runs have nothing else.
+  if (ofProfile.includes('failDisk') && choices.chance(15))
+    return { ...timed, kinds: ['failDisk', 'fillDisk', 'slowDisk'], aimedPercent: 30 };
+  const kinds = survivable(drawn.kinds, servers);
+  return { ...timed, kinds: kinds.length > 0 ? kinds : ['restart'] };
+}
+
+function drawPhased(
+  choices: RandomChoices,
+  drawn: Parts,
+  servers: number,
+  way: Exclude<Schedule, 'timed'>,
   members: keyof typeof SCHEDULES,
 ): Partial<Parts> {
-  // With fewer than three servers, no quorum has what a damaged log has lost.
-  const kinds = drawn.kinds.filter((kind) => servers > 2 || !losesData(kind));
-  const brief = {
-    busyMs: DISTURBANCE_MS + choices.pick([1_000, 2_000, 4_000]),
-    tickTime: choices.pick([200, 200, 400]),
-    initLimit: choices.between(3, 5),
-    syncLimit: choices.between(2, 3),
-  };
-  // A server that crashes hides that its disk has failed, so some runs have nothing else.
-  if (way === 'timed' && choices.chance(15))
-    return { ...brief, kinds: ['failDisk', 'fillDisk', 'slowDisk'], aimedPercent: 30 };
-  if (way === 'timed') return { ...brief, kinds: kinds.length > 0 ? kinds : ['restart'] };
+  const brief = drawBrief(choices);
   const snapCount = choices.pick([null, null, 2, 6, 15]);
   const ofPhases = {
     search: 'phases',
@@ -143,7 +202,7 @@ function drawSchedule(
     return {
       ...brief,
       ...ofPhases,
-      kinds: [...disturbancesOfPhases, ...choices.some(kinds, 30)],
+      kinds: [...disturbancesOfPhases, ...choices.some(survivable(drawn.kinds, servers), 30)],
       disturbances: choices.between(3, 8),
     };
   return {

@@ -1,4 +1,4 @@
-/** Runs of the profile `all` whose members stay: quorums of groups, and the settings that few ensembles have. */
+/** Runs whose members stay: quorums of groups, and the settings that few ensembles have. */
 import { rulesOf } from '../../model/release.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { AuthoredServerList } from '../../scenarios/story/authored/authoredEnsemble.ts';

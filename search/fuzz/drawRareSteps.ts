@@ -2,6 +2,7 @@
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { AuthoredAction, AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { type DisturbanceContext, drawServer, ms, thenAfter } from './disturbances/context.ts';
+import { disturbancesOf } from './disturbances/disturbances.ts';
 import { drawVisit } from './drawSessions.ts';
 import { upTo } from './drawParts.ts';
 
@@ -25,7 +26,7 @@ export function drawRareSteps(
       index === 0 ? { at, ...action } : thenAfter(choices.pick([0, 20]), action),
     );
   };
-  const lag = inTurn(ids.length > 1 ? 3 : 0, () => [
+  const lag = inTurn(ids.length > 1 && swarm.profile === 'all' ? 3 : 0, () => [
     { lag: drawServer(context), upTo: '80ms', for: '250ms' },
   ]);
   if (znodes === null) return lag;
@@ -83,7 +84,7 @@ export function drawPlainReads(
   seed: string,
 ): readonly AuthoredStep[] {
   const choices = new RandomChoices(seed, 'plain reads');
-  if (swarm.search !== undefined || !choices.chance(30)) return [];
+  if (swarm.search === 'phases' || !choices.chance(30)) return [];
   const client = choices.between(1, swarm.clients);
   const at = ms(choices.between(300, endMs - 300));
   const reader = { through: choices.pick(ids), client, session: 'kept' } as const;
@@ -120,7 +121,7 @@ export function drawFollowUps({ ids, swarm }: DisturbanceContext, seed: string):
       wait: '0s',
     }));
   });
-  if (!choices.chance(8)) return requests;
+  if (!disturbancesOf(swarm.profile).includes('powerOff') || !choices.chance(8)) return requests;
   const server = choices.pick(ids);
   const moment = {
     after: `${choices.pick(OF_DISKS)} by ${server}`,

@@ -9,14 +9,7 @@ import type {
   AuthoredService,
 } from '../../scenarios/story/authored/authoredService.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
-import {
-  type DisturbanceContext,
-  drawMoment,
-  type Moment,
-  ms,
-  thenAfter,
-  when,
-} from './disturbances/context.ts';
+import { type Moment, ms, thenAfter, when } from './disturbances/context.ts';
 import type { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 
 /** Mostly parents of others. */
@@ -52,7 +45,7 @@ export function drawVisit(visiting: Visiting, drawWhen: () => Moment): readonly 
   ];
 }
 
-/** The requests of the profile `all`. Some come from all clients at once, and in some runs a client dies. */
+/** The requests of a drawn story. Some come from all clients at once, and in some runs a client dies. */
 export function drawZnodeSteps(
   visiting: Visiting,
   visits: number,
@@ -89,21 +82,6 @@ export const auditOf = (
       thenAfter(0, { children: { path, by } }),
     ]),
   ]);
-
-export function drawSessions(context: DisturbanceContext): readonly AuthoredStep[] {
-  const { choices, swarm } = context;
-  const lastMs = swarm.busyMs - 5_000; // The longest pause ends within the first act.
-  // Most other paths need these two, which may be deleted or not be there yet.
-  const first = UPPER.map(
-    (path): AuthoredStep => ({ every: ms(2_000), times: 6, create: { path, by: 1, data: '0' } }),
-  );
-  const clients = Array.from({ length: swarm.clients }, (_, index) => index + 1);
-  const visiting = { choices, ids: context.ids, clients, tickTime: swarm.tickTime };
-  const visits = Array.from({ length: choices.between(10, 30) }, () =>
-    drawVisit(visiting, () => (choices.chance(80) ? { at: ms(choices.below(lastMs)) } : drawMoment(context))),
-  );
-  return [...first, ...visits.flat()];
-}
 
 /** In some runs sessions begin on one server only. */
 export const drawSessionSettings = (

@@ -9,13 +9,13 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { disturb } from './disturbances/disturbances.ts';
-import { auditOf, drawSessions, drawSessionSettings, drawZnodeSteps } from './drawSessions.ts';
+import { auditOf, drawZnodeSteps } from './drawSessions.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
 import { drawSlowSender } from './disturbances/lateJoiner.ts';
-import { drawFormat } from './drawFormat.ts';
 import { drawLostConnections } from './drawLostConnections.ts';
+import { withPartitions } from './drawPartitions.ts';
 import { drawFollowUps, drawPlainReads, drawRareSteps } from './drawRareSteps.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
@@ -30,46 +30,30 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
   const ids = serversOf(swarm);
   const context: DisturbanceContext = { choices, swarm, ids, number: 0 };
   const story: Scenario = {
-    // The other profiles keep the runs of their seeds.
-    zablab: swarm.profile === 'all' ? drawFormat(seed) : 1,
+    zablab: 3,
     name: 'fuzz',
-    ensemble: ensembleOf(
-      swarm,
-      ids.slice(0, swarm.servers + swarm.observers),
-      new RandomChoices(seed, 'ensemble'),
-    ),
+    ensemble: ensembleOf(swarm, ids.slice(0, swarm.servers + swarm.observers)),
     network: { latency: swarm.latency },
     disk: swarm.disk,
     handOver: swarm.handOver,
     seed,
     bugs: swarm.bugs,
-    steps:
-      swarm.profile === 'all'
-        ? compactSteps(context, swarm, seed)
-        : [
-            ...starts(context),
-            ...writes(context),
-            ...(swarm.profile === 'sessions' ? drawSessions(context) : []),
-            ...disturbances(context, swarm),
-            ...(swarm.search === 'priorities' ? priorities(context) : []),
-            ...secondAct(swarm),
-          ],
+    steps: drawSteps(context, swarm, seed),
     ...(swarm.kinds.includes('rejoinsDuringWrites') ? { decisions: drawStalls(context) } : {}),
     ...(swarm.kinds.includes('lateJoiner') ? { decisions: drawSlowSender(context) } : {}),
     until: ms(swarm.busyMs + secondActMs(swarm)),
   };
-  return swarm.settings === undefined ? story : applySettings(story, swarm.settings);
+  return withPartitions(swarm.settings === undefined ? story : applySettings(story, swarm.settings), seed);
 }
 
 export const serversOf = ({ servers, observers, spare = 0 }: Swarm): readonly number[] =>
   Array.from({ length: servers + observers + spare }, (_, index) => index + 1);
 
-function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices): AuthoredServerList {
-  const { servers, untrusted, groups, weights, snapCount, counterMax, snapshotSizeFactor } = swarm;
+function ensembleOf(swarm: Swarm, ids: readonly number[]): AuthoredServerList {
+  const { servers, groups, weights, snapCount, counterMax, snapshotSizeFactor } = swarm;
   const { tickTime, initLimit, syncLimit, cnxTimeout, maxNotificationInterval, release, variants } = swarm;
   return {
-    servers:
-      untrusted.length === 0 ? ids.length : ids.map((id) => (untrusted.includes(id) ? { id, zxid: -1 } : id)),
+    servers: ids.length,
     ...(swarm.observers === 0 ? {} : { observers: ids.filter((id) => id > servers) }),
     ...(groups === null ? {} : { groups }),
     ...(weights === null ? {} : { weights }),
@@ -83,11 +67,9 @@ function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices
     ...(counterMax === null ? {} : { counterMax }),
     ...(snapshotSizeFactor === null ? {} : { snapshotSizeFactor }),
     release,
-    ...(swarm.profile === 'sessions' ? drawSessionSettings(choices) : {}),
     ...swarm.ensemble,
     variants,
-    clients:
-      swarm.clients + (swarm.profile === 'all' ? 1 + (swarm.idleClients ?? 0) : freshWriters(swarm).length),
+    clients: swarm.clients + 1 + (swarm.idleClients ?? 0),
   };
 }
 
@@ -139,14 +121,17 @@ const disturbances = (
 const FIRST_ACT_MS_MIN = 2_000;
 
 /**
- * The profile `all`: the first act ends with its last fault, and requests come just before faults. In the second act a write must reach all
+ * The first act ends with its last fault, and requests come just before faults. In the second act a write must reach all
  * servers, and each client reads its paths.
  */
-function compactSteps(context: DisturbanceContext, swarm: Swarm, seed: string): readonly AuthoredStep[] {
+function drawSteps(context: DisturbanceContext, swarm: Swarm, seed: string): readonly AuthoredStep[] {
   const { choices, ids } = context;
   const { znodes = null, clients, core, tickTime } = swarm;
-  const faults = disturbances(context, swarm);
-  const timed = withoutThens({ zablab: 1, ensemble: { servers: ids.length }, steps: faults }).steps.flatMap(
+  const faults = [
+    ...disturbances(context, swarm),
+    ...(swarm.search === 'priorities' ? priorities(context) : []),
+  ];
+  const timed = withoutThens({ zablab: 3, ensemble: { servers: ids.length }, steps: faults }).steps.flatMap(
     (step) => {
       const us = knownUs(step);
       return us === null
@@ -168,14 +153,13 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm, seed: string): 
     ...(znodes === null
       ? []
       : drawZnodeSteps({ ...znodes, choices, ids, clients: visitors, tickTime }, znodes.visits, drawMs)),
-    ...(swarm.search === undefined ? timed : []).flatMap(({ atMs }) => writesAround(context, atMs, busyMs)),
+    ...(swarm.search === 'phases' ? [] : timed).flatMap(({ atMs }) => writesAround(context, atMs, busyMs)),
     ...faults,
   ];
   // A server outside the core can stay paused. It would count as a follower, and keep the last client waiting for ever.
   const mayStayPaused = core.length < ids.length && faults.some((step) => 'pause' in step);
   return [
     ...firstAct,
-    // Runs with spare servers are also those of the profile `reconfig`, which keeps its seeds.
     ...(swarm.spare === undefined
       ? [
           ...drawLostConnections(firstAct, busyMs, seed),
@@ -228,31 +212,6 @@ function writesAround(context: DisturbanceContext, atMs: number, busyMs: number)
   const at = ms(Math.max(1, Math.min(busyMs, atMs + choices.between(-6, 3))));
   return choices.chance(35) ? [{ at, ...drawWrite(context, choices.pick(ids)) }] : [];
 }
-
-/** How often clients write in the time that a quorum has to recover. */
-const TRIES = 12;
-
-function secondAct(swarm: Swarm): readonly AuthoredStep[] {
-  const { core, clients, busyMs } = swarm;
-  const everyMs = Math.ceil(boundMs(swarm) / TRIES);
-  return [
-    { at: ms(busyMs), settle: core },
-    ...freshWriters(swarm).map(
-      (through, index): AuthoredStep => ({
-        every: ms(everyMs),
-        from: ms(busyMs + 300 * (index + 1)),
-        times: TRIES,
-        write: { path: FRESH, value: index + 1, through, client: clients + index + 1 },
-      }),
-    ),
-  ];
-}
-
-/**
- * The clients of the second act, none of which has asked before. A client of the first act may still wait for
- * an answer of a server that lost power, and does not learn that none will come.
- */
-const freshWriters = ({ core }: Swarm): readonly (number | 'leader')[] => ['leader', ...core.slice(0, 2)];
 
 /** @returns The server through which the last write of a run goes. */
 export const lastWriterOf = (

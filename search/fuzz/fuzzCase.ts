@@ -3,8 +3,7 @@ import type { ReleaseRules } from '../../model/index.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { Audit, type Convergence, hasConverged, settledIn } from './convergence.ts';
-import { EarlyEnd, lastFault } from './earlyEnd.ts';
+import { Audit, type Convergence, settledIn } from './convergence.ts';
 import { drawStory, serversOf } from './drawStory.ts';
 import { type DrawnCase, withLiveCore } from './liveCore.ts';
 import { faultCount } from '../../scenarios/run/faultCount.ts';
@@ -12,7 +11,6 @@ import { type Judged, judgeStory } from '../../scenarios/run/judge.ts';
 import type { PlayOptions } from '../../scenarios/run/play.ts';
 import type { RunParts, ZabRun } from '../../scenarios/run/runWith.ts';
 import { drawSwarm, type FuzzOptions, type Swarm } from './swarm.ts';
-import { migrated } from '../../scenarios/story/migrate.ts';
 import { drawWithin, type FaultLimits, isLimited } from '../faultLimits.ts';
 import { withoutThens } from '../shrink/moments.ts';
 import { removeContradictions } from '../shrink/removeContradictions.ts';
@@ -34,7 +32,7 @@ export const seedOfCase = (campaign: string, index: number): string => `${campai
 const EARLY_EVERY_US = 100_000;
 
 /** A hundred times the events of a typical run. */
-const AUDITED_EVENTS_MAX = 200_000;
+const EVENTS_MAX = 200_000;
 
 export interface CaseOptions extends Pick<PlayOptions, 'eventsMax'> {
   /** Has no digest, which takes a tenth of the time. */
@@ -59,47 +57,26 @@ function drawLimited(options: FuzzOptions & FaultLimits, seed: string): DrawnCas
     const whole = { ...drawn, core: serversOf(drawn) };
     return { swarm: whole, story: withoutThens(drawStory(whole, one)), kept: 0 };
   });
-  const valid = removeContradictions(story)?.story ?? story;
-  return { swarm, story: options.profile === 'all' ? migrated(valid) : valid };
+  return { swarm, story: removeContradictions(story)?.story ?? story };
 }
 
 export function drawCase(options: FuzzOptions & FaultLimits, seed: string): DrawnCase {
   if (isLimited(options)) return drawLimited(options, seed);
   const swarm = drawSwarm(options, seed);
-  const story = drawStory(swarm, seed);
-  // A named profile keeps the runs of its seeds, and so their format.
-  if (options.profile !== 'all') return { swarm, story };
-  const drawn = { swarm, story: migrated(story) };
+  const drawn = { swarm, story: drawStory(swarm, seed) };
   return withLiveCore(drawn) ?? drawn;
 }
 
-type Judging = Pick<FuzzOptions, 'profile' | 'stopsEarly' | 'isFull'>;
-
 /**
- * Runs a story that was drawn for this configuration, and judges the result. The profile `reconfig` keeps its stories, although some settle
- * too few servers: their recovery is judged in a second story, which is the result if it fails.
+ * Runs a story that was drawn for this configuration, and judges the result.
  *
  * @param watchers - They only record something.
  */
 export function playDrawn(
-  drawn: DrawnCase & Pick<FuzzCase, 'seed'>,
-  options: Judging,
+  { seed, swarm, story }: Pick<FuzzCase, 'seed' | 'swarm' | 'story'>,
+  { isFull = false }: Pick<FuzzOptions, 'isFull'>,
   playing: CaseOptions,
   watchers: RunParts['properties'] = [],
-): FuzzCase {
-  const first = playOnce(drawn, options, playing, watchers);
-  const isDoubtful = options.profile === 'reconfig' && first.verdict?.kind === 'unrecoverable';
-  const live = isDoubtful ? withLiveCore(drawn) : null;
-  if (live === null) return first;
-  const second = playOnce({ ...drawn, ...live }, { profile: 'all' }, playing, watchers);
-  return second.verdict === null ? second : { ...first, verdict: second.verdict };
-}
-
-function playOnce(
-  { seed, swarm, story }: Pick<FuzzCase, 'seed' | 'swarm' | 'story'>,
-  { profile, stopsEarly, isFull }: Judging,
-  playing: CaseOptions,
-  watchers: NonNullable<RunParts['properties']>,
 ): FuzzCase {
   const { onLook, rules, isIncomparable = false, ...limits } = playing;
   const plain = resolveScenario(story);
@@ -107,33 +84,22 @@ function playOnce(
     rules === undefined
       ? plain
       : { ...plain, run: { ...plain.run, ensemble: { ...plain.run.ensemble, rules } } };
-  const settled = settledIn(story, swarm);
-  const isAudited = swarm.profile === 'all';
-  const early = stopsEarly === true && !isAudited ? new EarlyEnd(resolved.run, swarm) : null;
-  const audit = new Audit(settled);
+  const audit = new Audit(settledIn(story, swarm));
   const played = judgeStory(resolved, {
     kept: 0,
     isOfModel: true,
-    awaitsOwed: profile === 'all' ? 'itself' : 'aside',
-    ...(isAudited && {
-      eventsMax: AUDITED_EVENTS_MAX,
-      outlasts: limits.eventsMax === undefined ? 'votes' : undefined,
-    }),
+    awaitsOwed: 'itself',
+    eventsMax: EVENTS_MAX,
+    outlasts: limits.eventsMax === undefined ? 'votes' : undefined,
     ...limits,
-    ...(early === null && !isAudited ? {} : { everyUs: EARLY_EVERY_US }),
-    parts: {
-      isIncomparable,
-      skipsOutages: true,
-      properties: early === null ? [faultCount, ...watchers] : [faultCount, lastFault, ...watchers],
-    },
+    everyUs: EARLY_EVERY_US,
+    parts: { isIncomparable, skipsOutages: true, properties: [faultCount, ...watchers] },
     isOver(run) {
       onLook?.(run);
-      return isAudited
-        ? (audit.isOver(run) || (profile === 'all' && audit.isHopeless(run))) && isFull !== true
-        : (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
+      return (audit.isOver(run) || audit.isHopeless(run)) && !isFull;
     },
   });
   const { failure, isCutShort, run } = played;
-  const verdict = failure !== null || isCutShort ? null : (early?.verdictOf(run) ?? audit.verdictOf(run));
+  const verdict = failure !== null || isCutShort ? null : audit.verdictOf(run);
   return { seed, swarm, story, resolved, played, verdict };
 }

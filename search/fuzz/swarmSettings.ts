@@ -8,7 +8,7 @@ export interface SwarmSettings {
   readonly release: Release;
   readonly variants: readonly string[];
   readonly bugs: BugMode;
-  /** Left out for `swarm`. */
+  /** How the faults of this run are drawn; left out for `swarm`. */
   readonly search?: SearchName;
   /** How many servers vote; their ids are 1, 2, 3 … */
   readonly servers: number;
@@ -16,8 +16,6 @@ export interface SwarmSettings {
   readonly observers: number;
   /** Number of servers that are not members at first; their ids come last. Absent where the members do not change. */
   readonly spare?: number;
-  /** Servers that do not trust their empty databases when they first start (ZOOKEEPER-261). */
-  readonly untrusted: readonly number[];
   /** Hierarchical quorums; null: a plain majority. */
   readonly groups: readonly (readonly number[])[] | null;
   /** Weights of all voters; null: 1 each. */
@@ -63,15 +61,15 @@ export interface SwarmSettings {
   readonly aimedPercent: number;
   /** Length of the first act in milliseconds. */
   readonly busyMs: number;
-  /** Only in the profile `all`: the requests for znodes; null: there are none. */
+  /** The requests for znodes; null: there are none. */
   readonly znodes?: {
     readonly paths: readonly string[];
     readonly kinds: readonly number[];
     readonly visits: number;
   } | null;
-  /** Only in the profile `all`: how many further clients open a session and then only ping. */
+  /** How many further clients open a session and then only ping. */
   readonly idleClients?: number;
-  /** Only in the profile `all`: further settings of the ensemble. */
+  /** Further settings of the ensemble. */
   readonly ensemble?: Partial<AuthoredServerList>;
   /** What `--set` has changed. */
   readonly settings?: readonly string[];
@@ -93,28 +91,30 @@ export const profileNames = [
 ] as const;
 
 /**
- * What a campaign tests:
+ * There is one generator, and a profile leaves out some of its faults, schedules and workloads:
  * - `split-brain`: partitions and isolated leaders, with writes on all sides
- * - `elections`: starts, clocks, held messages, few writes
+ * - `elections`: starts, clocks, held messages
  * - `recovery`: crashes around disk writes, histories that differ
  * - `disk`: failing disks and power failures
  * - `network`: forgotten connections, lost packets, new addresses
  * - `sessions`: clients with znodes, watches and sessions that move and expire, under all these faults
- * - `writes`: `write` steps under the faults of the first three, and slow, failing and full disks; `everything` is its old name
- * - `all`: ensemble, workload, schedule and kinds of faults are drawn independently
+ * - `writes`: `write` steps under the faults of the first three, and slow, failing and full disks; `everything` is another name of it
+ * - `all`: nothing is left out
  * - `reconfig`: only the runs of `all` in which the members change
  */
 export type ProfileName = (typeof profileNames)[number];
 
-/** All of them. */
+/** These profiles have every schedule and every workload, and so take no search. */
+export const isMixed = (profile: string): boolean => profile === 'all' || profile === 'reconfig';
+
 export const searchNames = ['swarm', 'random', 'priorities', 'phases'] as const;
 
 /**
- * How faults are drawn:
+ * Which schedules a profile has, unless it is mixed:
  * - `swarm`: few kinds of faults in each run and many of each, half of them right after an event
  * - `random`: all kinds in every run, at random times
  * - `priorities`: as `swarm`, and each link and each disk is fast or slow for most of the run, so that what
  *   one of them delivers stays behind what another does
- * - `phases`: servers whose histories differ, and faults in every phase of their recovery
+ * - `phases`: servers whose histories differ, and faults in every phase of their recovery, also in rounds
  */
 export type SearchName = (typeof searchNames)[number];

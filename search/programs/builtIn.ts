@@ -10,9 +10,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
 import { type FuzzOptions, releaseOf } from '../fuzz/swarm.ts';
 import type { Drawn, Subject } from '../subject.ts';
-import { listServers } from '../../scenarios/story/resolve/listServers.ts';
-import { drawClientFaults } from './drawClientFaults.ts';
-import { drawFaults, hasAllKinds } from './drawFaults.ts';
+import { drawFaults, seedOfAllKinds } from './drawFaults.ts';
 import { rarePrograms } from './drawRarePrograms.ts';
 import { programSubject } from './programSubject.ts';
 import { RunRecorder } from './runRecorder.ts';
@@ -43,24 +41,18 @@ function drawProgram(options: ClientsOptions, seed: string): Drawn {
     ...(variants !== undefined && { variants }),
   };
   const plain = { ...drawn, ensemble, bugs };
-  // Before the faults of clients are added: they name clients of the program, which the story lacks.
-  const story = settings === undefined ? plain : applySettings(plain, settings);
-  const ids = listServers(drawn.ensemble).map(({ id }) => id);
-  const ofClients = hasAllKinds(seed)
-    ? []
-    : drawClientFaults(new RandomChoices(seed, 'client faults'), ids, 'first');
   return {
-    story: { ...story, steps: [...(story.steps ?? []), ...ofClients] },
+    story: settings === undefined ? plain : applySettings(plain, settings),
     kept: 1,
     program: new RandomChoices(seed, 'which program').pick(names),
   };
 }
 
-/** `--profile clients`. */
+/** The runs of a search that are programs. `--profile clients` has only these. */
 export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Subject =>
   programSubject({
     limits: options,
-    draw: (seed) => drawWithin(options, seed, (one) => drawProgram(options, one)),
+    draw: (seed) => drawWithin(options, seedOfAllKinds(seed), (one) => drawProgram(options, one)),
     async play({ story, program = WORKLOAD }, purpose) {
       const trial = rarePrograms[program] ?? trials[program];
       const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');

@@ -16,14 +16,9 @@ const OPERATIONS = {
   either: ['request'],
 };
 
-/** @param verbs - `first`: only those that the seeds of the profile `clients` mean. */
-export function drawClientFaults(
-  choices: RandomChoices,
-  ids: readonly number[],
-  verbs: 'first' | 'all',
-): readonly AuthoredStep[] {
+export function drawClientFaults(choices: RandomChoices, ids: readonly number[]): readonly AuthoredStep[] {
   const most = choices.pick(REQUESTS);
-  const possible = drawables(SHARES, verbs === 'all' ? 'clients' : undefined);
+  const possible = drawables(SHARES, 'clients');
   // Sessions of programs last 4 s by default.
   const lasting = () => ({ for: `${choices.between(100, 9_000)}ms` });
   return Array.from({ length: choices.pick([0, 0, 1, 2, 4]) }, (): AuthoredStep => {

@@ -25,7 +25,6 @@ import { allQuorumsMeet } from '../overlap/quorumsMeet.ts';
 import { addTo, closingOf, type Frame, frameOf } from '../added/frame.ts';
 import { Audit, type Convergence } from '../fuzz/convergence.ts';
 import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
-import { withLiveCore } from '../fuzz/liveCore.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import { type Drawn, type Outcome, STUCK, type Subject, type SubjectOfStories } from '../subject.ts';
 import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
@@ -73,14 +72,6 @@ export const ofStories = (moves: Pursuit['moves'] = anyFaults): Pick<Subject, 's
   },
 });
 
-/** @returns The story in which a run has failed. In the profile `reconfig` that can be the second one of `playDrawn`. */
-function failingOf(drawn: Drawn, property: string, { profile }: FuzzOptions): Drawn {
-  const { story, swarm } = drawn;
-  if (profile !== 'reconfig' || swarm === undefined) return drawn;
-  if (playStory(resolveScenario(story), { property }).failure !== null) return drawn;
-  return { ...drawn, ...withLiveCore({ story, swarm }) };
-}
-
 /** A drawn workload is short, so only a wrong rule keeps messages flowing. The failure ends the search, in which each run would be as slow. */
 function failingAtStorm(played: Judged, seed: string): Judged {
   const storm = played.isCutShort ? stormIn(played.run) : null;
@@ -110,12 +101,7 @@ export function modelSubject(
       (options.release ?? DEFAULT_RELEASE) === DEFAULT_RELEASE &&
       (options.settings?.[0] ?? options.variants?.[0]) === undefined &&
       options.bugs !== 'as-released';
-    if (
-      isPlain &&
-      options.profile === 'all' &&
-      verdict?.kind === 'unrecoverable' &&
-      verdict.because.id === 'fuzz.unexplained'
-    )
+    if (isPlain && verdict?.kind === 'unrecoverable' && verdict.because.id === 'fuzz.unexplained')
       return outcomeOf(
         { ...played, account: [...played.account, notRecovered(story, 'account.unexplained')] },
         verdict,
@@ -126,13 +112,9 @@ export function modelSubject(
     shrink: (drawn, property, shrinking) =>
       property === STUCK
         ? null
-        : ofStories({ ...anyFaults, limits: options }).shrink(
-            failingOf(drawn, property, options),
-            property,
-            shrinking,
-          ),
+        : ofStories({ ...anyFaults, limits: options }).shrink(drawn, property, shrinking),
     exhibit(drawn, property) {
-      if (property !== STUCK) return ofStories().exhibit(failingOf(drawn, property, options), property);
+      if (property !== STUCK) return ofStories().exhibit(drawn, property);
       const { failure } = play(drawn);
       return failure && { story: drawn.story, failure };
     },

@@ -97,17 +97,10 @@ export const fuzzInEnglish = {
     `all follow ${p.leader}, but no write has reached it since it was elected`,
   'fuzz.badAddress': () => 'a server keeps a bad own address until it is restarted',
   'fuzz.unexplained': () => 'unknown reason',
-  'swarm.ensemble': (p: {
-    servers: number;
-    observers: number;
-    isWeighted: boolean;
-    untrusted: readonly number[];
-  }) => {
+  'swarm.ensemble': (p: { servers: number; observers: number; isWeighted: boolean }) => {
     const observers = p.observers === 0 ? '' : ` and ${count(p.observers, 'observer')}`;
     const weights = p.isWeighted ? ', in groups with weights' : '';
-    const untrusted =
-      p.untrusted.length === 0 ? '' : `; the empty database of ${list(p.untrusted, 'en')} is not trusted`;
-    return `${count(p.servers, 'server')}${observers}${weights}${untrusted}`;
+    return `${count(p.servers, 'server')}${observers}${weights}`;
   },
   'swarm.times': (p: { tickTime: number; initLimit: number; syncLimit: number }) =>
     `tickTime ${p.tickTime} ms, initLimit ${p.initLimit}, syncLimit ${p.syncLimit}`,

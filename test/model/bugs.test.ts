@@ -43,7 +43,7 @@ describe('a bug', () => {
     expect(typed.map((one) => fuzzSetting({ ...one, search: 'phases' }).profile)).toEqual([
       'sessions',
       'disk',
-      'everything',
+      'writes',
       'network',
     ]);
   });

@@ -141,7 +141,7 @@ describe('the ensemble', () => {
 
 describe('a run', () => {
   it('has no leader because most disks are empty and not trusted, which is a fault', () => {
-    const { played, verdict } = storedCase('most disks are empty', { profile: 'disk' });
+    const { played, verdict } = storedCase('most disks are empty');
     expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.untrusted' } }]);
   });
 

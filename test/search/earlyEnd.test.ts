@@ -14,9 +14,7 @@ const both = (
   variants: readonly string[] = [],
 ): readonly (readonly FuzzCase[])[] =>
   Array.from({ length: runs }, (_, index) =>
-    [false, true].map((stopsEarly) =>
-      fuzzCase({ profile, variants, stopsEarly }, seedOfCase('early', index)),
-    ),
+    [true, false].map((isFull) => fuzzCase({ profile, variants, isFull }, seedOfCase('early', index))),
   );
 const eventsOf = (cases: readonly (FuzzCase | undefined)[]): number =>
   cases.reduce((sum, one) => sum + (one?.played.run.world.eventCount ?? 0), 0);
@@ -42,15 +40,11 @@ describe('a run that stops early', () => {
   });
 
   it('continues while a leader cannot commit: ZOOKEEPER-2247', () => {
-    expect(storedCase('ZOOKEEPER-2247', { profile: 'disk', stopsEarly: true }).played.failure?.property).toBe(
-      'a request is answered',
-    );
+    expect(storedCase('ZOOKEEPER-2247').played.failure?.property).toBe('a request is answered');
   });
 
   it('has the same failures, at the same event', () => {
-    const known = [false, true].map((stopsEarly) =>
-      storedCase('ZOOKEEPER-2845', { profile: 'recovery', stopsEarly }),
-    );
+    const known = [true, false].map((isFull) => storedCase('ZOOKEEPER-2845', { isFull }));
     const found = [known, ...both(isQuick ? 1 : RUNS, 'recovery', ['ZOOKEEPER-2845'])];
     const failures = found.map((pair) => pair.map(({ played }) => played.failure));
     expect(failures.filter(([full]) => full !== null).length).toBeGreaterThan(0);

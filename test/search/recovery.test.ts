@@ -1,13 +1,14 @@
 /** How runs end that do not recover, or still owe something when their servers agree. */
 import { describe, expect, it } from 'vitest';
-import { playStory, resolveScenario, type Scenario } from '../../api/index.ts';
+import { resolveScenario, type Scenario } from '../../api/index.ts';
 import { remarkText } from '../../api/message.ts';
-import { drawSwarm } from '../../search/fuzz/swarm.ts';
+import { drawCase, playDrawn } from '../../search/fuzz/fuzzCase.ts';
 import { badIn, missedIn, together, verdictOf } from '../../scenarios/run/account/account.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import { withLiveCore } from '../../search/fuzz/liveCore.ts';
-import { modelSubject, storySubject } from '../../search/subjects/stories.ts';
+import { storySubject } from '../../search/subjects/stories.ts';
+import { given } from '../support/given.ts';
 import { storedCase } from './storedCases.ts';
 
 const ensemble = { servers: 3, spare: [4], tickTime: 200, maxNotificationInterval: 400 } as const;
@@ -53,38 +54,23 @@ describe('a joiner that is restarted while the change that needs it is pending',
   it.each(['one member refuses', 'all members refuse'])(
     'is counted by name in a search of the model, if %s',
     (name) => {
-      const { played, verdict } = storedCase(name, { profile: 'reconfig' });
+      const { played, verdict } = storedCase(name);
       expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.lostMember' } }]);
     },
   );
 });
 
 describe('a settle that leaves out a voter of the quorum', () => {
-  const options = { profile: 'reconfig' } as const;
-
-  it('keeps its run in the profile reconfig, whose recovery is judged with that voter', () => {
-    const { swarm, story, played, verdict } = storedCase('a voter is not settled', options);
-    expect(verdict?.kind).toBe('recoverable');
-    expect(played.run.world.digest()).toBe(playStory(resolveScenario(story)).run.world.digest());
-    expect(withLiveCore({ swarm, story })?.swarm.core.length).toBeGreaterThan(swarm.core.length);
+  it('is drawn with that voter, and then the servers recover', () => {
+    const stored = storedCase('a voter is not settled');
+    const wider = given(withLiveCore(stored));
+    expect(wider.swarm.core.length).toBeGreaterThan(stored.swarm.core.length);
+    expect(playDrawn({ ...stored, ...wider }, {}, {}).verdict?.kind).toBe('recoverable');
   });
 
-  it('shows a failure of that recovery as a plain story', async () => {
-    const swarm = { ...drawSwarm(options, '1/0'), servers: 3, observers: 0, spare: 1, core: [1, 4] };
-    const story = storyOf([], {
-      ensemble: { ...ensemble, variants: ['ack-before-sync'] },
-      steps: [
-        { at: '1ms', settle: [1, 4] },
-        { at: '1s', write: { path: '/fresh', value: 1, through: 1 } },
-      ],
-      until: '2s',
-    });
-    const subject = modelSubject(options);
-    const drawn = { story, swarm, kept: 0 };
-    const { failure } = subject.play(drawn);
-    const exhibit = await subject.exhibit(drawn, failure?.property ?? '');
-    expect(exhibit?.story.steps[0]).toEqual({ at: '1ms', settle: [1, 2, 3, 4] });
-    expect(playStory(resolveScenario(story)).failure).toBeNull();
+  it('is in no run of the profile reconfig', () => {
+    const drawn = Array.from({ length: 30 }, (_, run) => drawCase({ profile: 'reconfig' }, `1/${run}`));
+    expect(drawn.map(withLiveCore).filter((wider) => wider !== null)).toEqual([]);
   });
 });
 

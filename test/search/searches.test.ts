@@ -10,7 +10,7 @@ const SEEDS = seedsUpTo(5);
 describe.each(['random', 'priorities', 'phases'] as const)('the search %s', (search) => {
   it('breaks nothing, and every run ends with a verdict', () => {
     for (const seed of SEEDS) {
-      const { played, verdict } = fuzzCase({ profile: 'everything', search, stopsEarly: true }, seed);
+      const { played, verdict } = fuzzCase({ profile: 'everything', search }, seed);
       expect(played.failure).toBeNull();
       expect(verdict?.kind).toBe('recoverable');
     }
@@ -30,6 +30,15 @@ describe('stories', () => {
     const swarm = drawSwarm({ profile: 'everything', servers: 3, search: 'priorities' }, 'links');
     const links = drawStory(swarm, 'links').steps.filter((step) => 'delay' in step && 'at' in step);
     expect(links.length).toBeGreaterThanOrEqual(6);
+  });
+
+  it.each([1, 2, 3])('of a search by phases have no plain schedule, with %i servers', (servers) => {
+    for (const seed of seedsUpTo(20))
+      expect(drawSwarm({ profile: 'recovery', servers, search: 'phases' }, seed).search).toBe('phases');
+  });
+
+  it.each(['all', 'reconfig'] as const)('of the profile %s take no search', (profile) => {
+    expect(() => fuzzCase({ profile, search: 'phases' }, '1')).toThrow(`none with the profile '${profile}'`);
   });
 
   it('are the same with and without the name of the default search', () => {

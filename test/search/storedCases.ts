@@ -11,5 +11,5 @@ const stored = readFileSync(new URL('storedCases.ndjson', import.meta.url), 'utf
   .map((line) => JSON.parse(line) as Stored);
 
 /** Runs and judges a stored case as `fuzzCase` does. */
-export const storedCase = (name: string, options: Parameters<typeof playDrawn>[1]): FuzzCase =>
+export const storedCase = (name: string, options: Parameters<typeof playDrawn>[1] = {}): FuzzCase =>
   playDrawn(given(stored.find((one) => one.name === name)), options, {});

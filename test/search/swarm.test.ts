@@ -69,31 +69,30 @@ describe('a swarm', () => {
       expect(swarms.some(isSeen)).toBe(true);
       expect(swarms.every(isSeen)).toBe(false);
     }
-    expect(swarmsOf('disk', 100).some(({ untrusted }) => untrusted.length > 0)).toBe(true);
   });
 
   it('is described in both languages', () => {
     const lines = describeSwarm(drawSwarm({ profile: 'split-brain', servers: 3 }, 'told/1'));
     expect(lines.map((line) => say(line, 'en'))).toMatchInlineSnapshot(`
       [
-        "3 servers",
-        "tickTime 500 ms, initLimit 4, syncLimit 5",
-        "a snapshot every 20 transactions",
-        "messages take 500us..2ms, a disk sync 100us..5ms, a hand-over between threads 1us..20us",
-        "2 clients, 5 bursts of writes and one write every 1000 ms",
-        "7 faults (ring of majorities), 30 % of them right after an event",
-        "after 60 s the faults of 1, 2 and 3 end",
+        "3 servers and 1 observer",
+        "tickTime 500 ms, initLimit 5, syncLimit 4",
+        "a snapshot every 19 transactions",
+        "messages take 500us..2ms, a disk sync 500us..2ms, a hand-over between threads 1us..500us",
+        "1 client, 5 bursts of writes and one write every 1000 ms",
+        "12 faults (ring of majorities), 30 % of them right after an event",
+        "after 60 s the faults of 2, 3 and 4 end",
       ]
     `);
     expect(lines.map((line) => say(line, 'zh-CN'))).toMatchInlineSnapshot(`
       [
-        "3 台服务器",
-        "tickTime 500 毫秒，initLimit 4，syncLimit 5",
-        "每 20 个事务一份快照",
-        "消息延迟 500us..2ms，落盘 100us..5ms，线程间交接 1us..20us",
-        "2 个客户端，5 批写入，外加每 1000 毫秒一次",
-        "7 次故障（多数派之环），其中 30% 紧随某个事件",
-        "60 秒后 1、2 和 3 的故障结束",
+        "3 台服务器、1 台观察者",
+        "tickTime 500 毫秒，initLimit 5，syncLimit 4",
+        "每 19 个事务一份快照",
+        "消息延迟 500us..2ms，落盘 500us..2ms，线程间交接 1us..500us",
+        "1 个客户端，5 批写入，外加每 1000 毫秒一次",
+        "12 次故障（多数派之环），其中 30% 紧随某个事件",
+        "60 秒后 2、3 和 4 的故障结束",
       ]
     `);
   });

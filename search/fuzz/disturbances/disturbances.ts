@@ -34,7 +34,7 @@ import type { FaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { formsOf, otherVerbs } from '../../drawFault.ts';
 import { slowRecovery, unfinishedChange, unfinishedGrowth, unfinishedLeader } from './halfway.ts';
 
-/** Faults with more around them than the record of a verb draws, or with other values. The seeds of named profiles mean these. */
+/** Faults with more around them than the record of a verb draws, or with other values. */
 const disturbances = {
   partition,
   isolateLeader,
@@ -167,15 +167,17 @@ const ofNetwork: readonly DisturbanceName[] = [
   'restart',
 ];
 
-const all: readonly DisturbanceName[] = [
+const ofWrites: readonly DisturbanceName[] = [
   ...new Set([...ofSplitBrain, ...ofElections, ...ofRecovery, 'slowDisk', 'failDisk', 'fillDisk'] as const),
 ];
 
 /** Whatever can come between a client and its session, except damaged disks. */
-const ofSessions: readonly DisturbanceName[] = [...new Set([...all, ...ofNetwork])];
+const ofSessions: readonly DisturbanceName[] = [...new Set([...ofWrites, ...ofNetwork])];
 
 /** `clockDrift` and `clockJump` draw the verb `clock`. */
 const ofOtherVerbs = otherVerbs('servers', [...ofSessions, ...ofDisk, 'clock']);
+
+const ofAll: readonly DisturbanceName[] = [...new Set([...ofSessions, ...ofDisk, ...ofOtherVerbs])];
 
 const ofProfile: Readonly<Record<ProfileName, readonly DisturbanceName[]>> = {
   'split-brain': ofSplitBrain,
@@ -184,10 +186,10 @@ const ofProfile: Readonly<Record<ProfileName, readonly DisturbanceName[]>> = {
   disk: ofDisk,
   network: ofNetwork,
   sessions: ofSessions,
-  writes: all,
-  everything: all,
-  all: [...new Set([...ofSessions, ...ofDisk, ...ofOtherVerbs])],
-  reconfig: [...new Set([...ofSessions, ...ofDisk])],
+  writes: ofWrites,
+  everything: ofWrites,
+  all: ofAll,
+  reconfig: ofAll,
 };
 
 /** Of the search `phases`, whatever the profile. */

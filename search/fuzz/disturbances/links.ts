@@ -161,13 +161,11 @@ export function newAddress(context: DisturbanceContext): readonly AuthoredStep[]
 
 /** One message arrives late, and with it all later messages of its connection. */
 export function hold(context: DisturbanceContext): readonly AuthoredStep[] {
-  const { choices, swarm } = context;
-  const held =
-    swarm.profile === 'elections' && choices.chance(60) ? (['notification'] as const) : HELD_MESSAGES;
+  const { choices } = context;
   return [
     when(drawMoment(context), {
       hold: drawPair(context),
-      message: { type: choices.pick(held) },
+      message: { type: choices.pick(HELD_MESSAGES) },
       nth: choices.pick([1, 1, 1, 2, 5]),
       as: `late${context.number}`,
       for: ms(Math.max(1, drawLastingMs(context))),

@@ -84,8 +84,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'swarm.ensemble': (p) => {
     const observers = p.observers === 0 ? '' : `、${p.observers} 台观察者`;
     const weights = p.isWeighted ? '，分组加权' : '';
-    const untrusted = p.untrusted.length === 0 ? '' : `；${list(p.untrusted, 'zh-CN')} 的数据库不可信`;
-    return `${p.servers} 台服务器${observers}${weights}${untrusted}`;
+    return `${p.servers} 台服务器${observers}${weights}`;
   },
   'swarm.times': (p) => `tickTime ${p.tickTime} 毫秒，initLimit ${p.initLimit}，syncLimit ${p.syncLimit}`,
   'swarm.limits': (p) => {

@@ -72,7 +72,7 @@ it('a story that needs its older format gets no fault that would end its own', (
   expect(['partition', 'cut', 'flap', 'bridge', 'kill'].filter((verb) => verbs.has(verb))).toEqual(['kill']);
 });
 
-it('a story and the default search get faults of single clients, and a named profile gets none', async () => {
+it('a story and the default search get faults of single clients, and a profile without sessions gets none', async () => {
   const verbs = ['disconnect', 'isolate', 'loseRequest', 'loseReply'];
   const withFaults = (subject: Pick<ReturnType<typeof storySubject>, 'draw'>) =>
     Array.from({ length: 200 }, (_, run) => subject.draw(`1/${run}`)).filter(({ story }) =>
@@ -84,7 +84,7 @@ it('a story and the default search get faults of single clients, and a named pro
     expect(keys).toEqual(expect.arrayContaining(verbs));
     for (const one of drawn.slice(0, 3)) expect((await subject.play(one)).failure).toBeNull();
   }
-  for (const profile of ['sessions', 'reconfig'] as const)
+  for (const profile of ['writes', 'network'] as const)
     expect(withFaults(modelSubject({ profile }))).toEqual([]);
 });
 

@@ -1,5 +1,4 @@
 /** The search without options: what it draws, what it checks, and what it has found in the model itself. */
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runChunk } from '../../../cli/search/fuzzChunk.ts';
@@ -8,8 +7,6 @@ import { newStop } from '../../../cli/search/fuzzTask.ts';
 import { subjectOf } from '../../../cli/search/subjects.ts';
 import { properties } from '../../../model/index.ts';
 import { fuzzCase, playStory, readStory, resolveScenario, type Scenario } from '../../../api/index.ts';
-import { drawStory } from '../../../search/fuzz/drawStory.ts';
-import { drawSwarm } from '../../../search/fuzz/swarm.ts';
 import { spanFrom } from '../../../search/guided/spans.ts';
 import { isFull, oneIn } from '../../support/amount.ts';
 import { asServer, type Server } from '../../../model/index.ts';
@@ -115,16 +112,6 @@ it('searches for the variant of an old release in the newest release, too, unles
   expect(await releasesOf({ bug: '4643' })).toEqual(new Set(['3.8.0', '3.9.5']));
   expect(await releasesOf({ bug: '4643', release: '3.8.0' })).toEqual(new Set(['3.8.0']));
   expect(await releasesOf({ bug: '3104' })).toEqual(new Set(['3.4.9']));
-});
-
-it.each([
-  [{ profile: 'writes', search: 'phases' }, '1b47ac3502874839'],
-  [{ profile: 'reconfig' }, '4129b651085a73da'],
-] as const)('%j shares schedules with it, and keeps its stories', (options, hash) => {
-  const stories = Array.from({ length: 40 }, (_, run) =>
-    drawStory(drawSwarm(options, `1/${run}`), `1/${run}`),
-  );
-  expect(createHash('sha256').update(JSON.stringify(stories)).digest('hex').slice(0, 16)).toBe(hash);
 });
 
 it('`everything` is another name of `writes`', () => {

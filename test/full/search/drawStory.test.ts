@@ -5,7 +5,7 @@ import { type ResolvedScenario, resolveScenario, type Scenario, seedOfCase } fro
 import { checkScenario } from '../../../scenarios/story/shape/checkScenario.ts';
 import { drawStory } from '../../../search/fuzz/drawStory.ts';
 import { drawSwarm, type Swarm } from '../../../search/fuzz/swarm.ts';
-import { type ProfileName, profileNames, searchNames } from '../../../search/fuzz/swarmSettings.ts';
+import { isMixed, type ProfileName, profileNames, searchNames } from '../../../search/fuzz/swarmSettings.ts';
 
 interface Drawn {
   readonly swarm: Swarm;
@@ -33,12 +33,19 @@ describe.each(profileNames)('stories of %s', (profile) => {
     for (const { story } of of(profile)) checkScenario(JSON.parse(JSON.stringify(story)));
   });
 
-  it.each(searchNames)('are valid with the search %s and each number of servers', (search) => {
-    for (let index = 0; index < 45; index++) {
-      const seed = seedOfCase(search, index);
-      const story = drawStory(drawSwarm({ profile, search, servers: 1 + (index % 9) }, seed), seed);
-      expect(() => resolveScenario(story), seed).not.toThrow();
-    }
+  it.each(isMixed(profile) ? (['swarm'] as const) : searchNames)(
+    'are valid with the search %s and each number of servers',
+    (search) => {
+      for (let index = 0; index < 45; index++) {
+        const seed = seedOfCase(search, index);
+        const story = drawStory(drawSwarm({ profile, search, servers: 1 + (index % 9) }, seed), seed);
+        expect(() => resolveScenario(story), seed).not.toThrow();
+      }
+    },
+  );
+
+  it('are in the current format', () => {
+    expect(new Set(of(profile).map(({ story }) => story.zablab))).toEqual(new Set([3]));
   });
 
   it('depend only on their seed', () => {
@@ -136,6 +143,21 @@ describe('the disturbances', () => {
           ? ['command', 'kill', 'powerOff', 'restart', 'partition', 'pause', 'disk']
           : vocabulary[profile === 'everything' ? 'writes' : profile];
     expect(wanted.filter((kind) => !used.has(kind as never))).toEqual([]);
+  });
+
+  it.each([
+    ['split-brain', ['disk', 'clock', 'hold', 'forget', 'loss', 'move']],
+    ['elections', ['disk', 'forget', 'loss', 'move']],
+    ['recovery', ['disk', 'clock', 'forget', 'loss', 'move']],
+    ['disk', ['cut', 'pause', 'clock', 'hold', 'forget', 'loss', 'move']],
+    ['network', ['disk', 'clock', 'pause']],
+    ['writes', ['forget', 'loss', 'move']],
+  ] as const)('of %s leave out %j, sessions and changes of the members', (profile, others) => {
+    const used = of(profile).flatMap(({ resolved }) =>
+      resolved.run.steps.flatMap(({ action }) => (action.do === 'fault' ? [action.fault.kind] : [])),
+    );
+    expect(others.filter((kind) => used.includes(kind))).toEqual([]);
+    expect(of(profile).filter(({ swarm }) => (swarm.znodes ?? swarm.spare) !== undefined)).toEqual([]);
   });
 
   it('of disks: all profiles have slow, failing and full disks, only some have damaged ones', () => {

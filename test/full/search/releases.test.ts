@@ -10,7 +10,6 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Release } from '../../../model/index.ts';
 import {
-  fuzzCase,
   playStory,
   readStory,
   resolveScenario,
@@ -20,6 +19,7 @@ import {
 } from '../../../api/index.ts';
 import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { convergenceOf } from '../../../search/fuzz/convergence.ts';
+import { storedCase } from '../../search/storedCases.ts';
 import { given } from '../../support/given.ts';
 
 const folder = new URL('../../search/releases/', import.meta.url);
@@ -117,10 +117,7 @@ describe('bugs of releases', () => {
 });
 
 it('a run of 3.4.5 names why it did not recover', () => {
-  const { verdict } = fuzzCase(
-    { profile: 'everything', release: '3.4.5', settings: ['initLimit=8'] },
-    'all-3.4.5/722',
-  );
+  const { verdict } = storedCase('a late leader in 3.4.5');
   expect(verdict).toEqual({
     kind: 'unrecoverable',
     because: { id: 'fuzz.lateLeader', params: { leader: 4 } },
@@ -128,7 +125,7 @@ it('a run of 3.4.5 names why it did not recover', () => {
 });
 
 it('servers of 3.4.5 that cannot join a leader of another round violate a property, by a known bug', () => {
-  const { played, resolved, swarm } = fuzzCase({ profile: 'everything', release: '3.4.5' }, 'all-3.4.5/2373');
+  const { played, resolved, swarm } = storedCase('votes of two rounds in 3.4.5');
   const { property } = given(played.failure);
   expect([property, knownBugBehind(resolved, property)?.names]).toEqual([
     'a write reaches every server',

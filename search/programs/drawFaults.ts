@@ -1,11 +1,10 @@
 /** What goes wrong while a program runs, as a story drawn from a seed. Each fault ends after some seconds, so the program can always finish. */
-import { drawFormat } from '../fuzz/drawFormat.ts';
+import { withPartitions } from '../fuzz/drawPartitions.ts';
 import type { AuthoredFault, AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { drawAddedFaults, type Timeline } from '../added/faults.ts';
 import { drawClientFaults } from './drawClientFaults.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
-import { migrated } from '../../scenarios/story/migrate.ts';
 import type { FaultLimits } from '../faultLimits.ts';
 
 /** Pauses name clients by number, in the order in which they connect. Programs rarely have more than these. */
@@ -38,7 +37,7 @@ export function withAllKinds(story: Scenario, timeline: Timeline, seed: string):
   const stepsMs = timeline.stepsMs.map((atMs) => Math.max(atMs, FIRST_MS));
   const faults = drawAddedFaults({ ...timeline, stepsMs, endMs, timeoutsMs: TIMEOUTS_MS }, choices);
   const pauses = choices.chance(30) ? [drawPause(choices, `${choices.between(FIRST_MS, endMs)}ms`)] : [];
-  const ofClients = drawClientFaults(new RandomChoices(seed, 'client faults'), timeline.ids, 'all');
+  const ofClients = drawClientFaults(new RandomChoices(seed, 'client faults'), timeline.ids);
   const added = [...faults.flatMap(({ steps }) => steps), ...pauses, ...ofClients];
   return { ...story, seed, steps: [...story.steps, ...added] };
 }
@@ -57,7 +56,9 @@ export function drawFaults(seed: string, servers = 3, { verbs, maxFaults }: Faul
       verbs,
       maxFaults,
     };
-    return withAllKinds(migrated({ ...drawFaults('1', servers), zablab: drawFormat(seed) }), timeline, seed);
+    const steps = [{ at: '0s', start: 'all' }] as const;
+    const calm: Scenario = { zablab: 3, name: 'program', ensemble: { servers }, seed, steps, until: '1000h' };
+    return withAllKinds(withPartitions(calm, seed), timeline, seed);
   }
   const choices = new RandomChoices(seed, 'program');
   const count = hasFaults(seed) ? choices.between(1, 6) : 0;

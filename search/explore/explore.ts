@@ -27,9 +27,6 @@ import type { Cast } from './moves.ts';
 import { type SentTimes, timePath } from './replayPath.ts';
 import { Search, type SearchOptions } from './search.ts';
 
-/** Raise it when states get other hashes: a search that was saved with the old ones cannot be resumed. */
-const HASHES_VERSION = 3;
-
 /** `syncLimit` × `tickTime` with ZooKeeper's defaults. */
 const SILENCE_MIN_US = 10_000_000;
 
@@ -93,12 +90,9 @@ export class Exploration {
     });
   }
 
-  /** @returns The same for the same search: a saved one continues only from its own beginning. */
+  /** @returns The same for the same search in one build. Another build may resolve the same story otherwise. */
   get identity(): string {
     return digestOf({
-      // Fixed, so that searches saved by 0.1.0 continue. The file names the build that saved it.
-      version: '0.1.0',
-      hashes: HASHES_VERSION,
       run: this.resolved.run,
       budget: this.budget,
       withinUs: this.withinUs,

@@ -5,12 +5,13 @@
  * Sleep sets (Godefroid 1996) leave out the second of two orders where they lead to the same state. Where servers are interchangeable
  * (`symmetry.ts`) they are not used: a channel of one state may be another channel of an equal one.
  */
-import { assert, type ProcessId } from '../../sim/index.ts';
+import { throws } from '../../sim/data/thrown.ts';
+import { assert, AssertionError, type ProcessId } from '../../sim/index.ts';
 import type { PendingEvent } from '../../sim/kernel/event.ts';
 import { isEager } from './eager.ts';
 import { Hashes, nextEvents, type ZabBranch } from './hashes.ts';
 import { type Cast, outsideMoves } from './moves.ts';
-import { rehashed, type SavedStates, States } from './states.ts';
+import { positionsOf, rehashed, type SavedStates, States } from './states.ts';
 import { checked, LOOKS_AT_ALL } from './checkedProperties.ts';
 import { Words } from './stateHash.ts';
 import { Symmetry } from './symmetry.ts';
@@ -188,6 +189,20 @@ export class Search {
     this.next = isByLevel ? nodes.filter(({ depth }) => depth === deepest) : nodes;
     this.place = 0;
     this.done = 1 - waiting.reduce((sum, { share }) => sum + share, 0);
+  }
+
+  /** @returns Whether each saved move is possible here, and leaves as much of the bound as it did. */
+  couldHaveSaved({ states, waiting }: SavedSearch): boolean {
+    const budgets = new Map(waiting.map(({ index, budget }) => [index, budget]));
+    const after = (position: Position, move: number): Position => {
+      const events = nextEvents(position.branch).length;
+      assert(move === TIME_PASSES ? events === 0 : move < events || move >= OUTSIDE, 'the move is possible');
+      return this.after(position, move);
+    };
+    return !throws(AssertionError, () => {
+      for (const { index, position } of positionsOf(states, this.start, after))
+        assert((budgets.get(index) ?? position.budget) === position.budget, 'the bound is the same');
+    });
   }
 
   /** Hashes depend on the fields of the model. Those of a search that another version saved are computed again, from its moves. */

@@ -99,6 +99,22 @@ export class States {
   }
 }
 
+/** Makes the saved moves again. @returns The index and the position of each state. */
+export function* positionsOf<Position>(
+  { parents, moves }: SavedStates,
+  start: Position,
+  after: (position: Position, move: number) => Position,
+): Generator<{ readonly index: number; readonly position: Position }> {
+  const children = Array.from(parents, (): number[] => []);
+  parents.forEach((parent, index) => children[parent]?.push(index));
+  const waiting = [{ index: 0, position: start }];
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    yield next;
+    for (const child of children[next.index] ?? [])
+      waiting.push({ index: child, position: after(next.position, moves[child] as number) });
+  }
+}
+
 /** @returns The same states with the hashes that `keyOf` gives. If that of the first state is unchanged, all are. */
 export function rehashed<Position>(
   saved: SavedStates,
@@ -106,17 +122,9 @@ export function rehashed<Position>(
   after: (position: Position, move: number) => Position,
   keyOf: (position: Position) => { readonly a: number; readonly b: number },
 ): SavedStates {
-  const { parents, moves } = saved;
-  if (parents.length === 0 || keyOf(start).a === saved.hashA[0]) return saved;
-  const children = Array.from(parents, (): number[] => []);
-  parents.forEach((parent, index) => children[parent]?.push(index));
+  if (saved.parents.length === 0 || keyOf(start).a === saved.hashA[0]) return saved;
   const [hashA, hashB] = [saved.hashA.slice(), saved.hashB.slice()];
-  const waiting = [{ index: 0, position: start }];
-  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-    const { index, position } = next;
+  for (const { index, position } of positionsOf(saved, start, after))
     ({ a: hashA[index], b: hashB[index] } = keyOf(position));
-    for (const child of children[index] ?? [])
-      waiting.push({ index: child, position: after(position, moves[child] as number) });
-  }
-  return { hashA, hashB, parents, moves };
+  return { ...saved, hashA, hashB };
 }

@@ -64,11 +64,12 @@ export class SearchFile {
         id: 'wrong.laterFormat',
         params: { path: this.shown, found, known: SEARCH_VERSION },
       });
-    if (saved.identity !== identity)
-      throw new InputError(exploreMessage('explore.otherSearch', { path: this.shown }));
     const areBuilds =
       Array.isArray(builds) && builds.every((build) => build === null || typeof build === 'string');
     if (!hasChecksum && (found >= 3 || !areBuilds || !isWholeSearch(saved.search))) throw this.damaged();
+    // Identities compare only within one build, so the search of another build is recognised by its moves.
+    if (saved.identity !== identity && (builds.at(-1) === BUILD || !search.couldHaveSaved(saved.search)))
+      throw new InputError(exploreMessage('explore.otherSearch', { path: this.shown }));
     this.otherBuilds = builds.filter((build) => build !== BUILD);
     this.isUnchecked = !hasChecksum;
     try {

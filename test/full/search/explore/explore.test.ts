@@ -269,6 +269,23 @@ describe('zablab explore', () => {
     ]);
   });
 
+  it.each([
+    ['one-write --bound writes=1', 3],
+    ['one-write --bound writes=2', 2],
+    ['one-write --bound crashes=1', 2],
+    ['fresh-five --bound writes=1', 2],
+  ])('knows the search of 0.6.0 by its moves: explore %s exits with %i', async (line, code) => {
+    const folder = mkdtempSync(join(tmpdir(), 'zablab-explore-'));
+    const stored = readFileSync('test/compat/golden/b269c750/files/search.bin');
+    writeFileSync(join(folder, 'search'), stored);
+    const answer = await zablab(`explore ${line} --save search --states 200`.split(' '), {
+      directory: folder,
+    });
+    const isKept = readFileSync(join(folder, 'search')).equals(stored);
+    rmSync(folder, { recursive: true });
+    expect([answer.code, isKept]).toEqual([code, code === 2]);
+  });
+
   it('gives servers with long ticks the time to notice a fault', async () => {
     const line = 'explore one-write --bound partitions=1 --set syncLimit=30 --states 1 --json';
     expect(JSON.parse((await zablab(line.split(' '))).out)).toMatchObject({ withinUs: 120_000_000 });

@@ -21,6 +21,7 @@ import { warnOfReleases } from '../../stories/warnings.ts';
 import { prepareRun, type PreparedRun, prepareStory } from '../../stories/prepareRun.ts';
 import { isKnownInput, openInput, storyIn } from '../../stories/storySource.ts';
 import { diffMessage } from './texts.ts';
+import { migrated } from '../../../scenarios/run/migration/migrate.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 import { unlessThrown } from '../../../sim/data/thrown.ts';
 
@@ -106,7 +107,9 @@ function recordedRun(file: InputFile): ComparedRun {
   const { version, build, story, seed, digest, events } = header;
   const own = buildName(ownVersion(), BUILD);
   const again = executeAgain(header, shown);
-  if (again !== null && again.digest === digest && hasTheseRows(file, again)) return again;
+  // A digest begins with the resolved story, which another build may spell otherwise.
+  if (again !== null && (again.digest === digest || build !== BUILD) && hasTheseRows(file, again))
+    return again;
   const rows: TraceRow[] = [];
   readTrace(file, (row) => rows.push(row));
   const why: CliMessage =
@@ -129,6 +132,6 @@ function hasTheseRows(file: InputFile, side: ExecutedRun): boolean {
 /** @returns Null if the header does not contain a valid story, because the file was changed. */
 function executeAgain(header: FoundHeader, shown: string): ExecutedRun | null {
   return unlessThrown(ScenarioError, () =>
-    executed(prepareStory(checkScenario(header.scenario), { fallbackName: header.story }), shown),
+    executed(prepareStory(migrated(checkScenario(header.scenario)), { fallbackName: header.story }), shown),
   );
 }

@@ -12,7 +12,8 @@ import { inputShape } from '../../scenarios/story/shape/inputShape.ts';
 import { scenarioShape } from '../../scenarios/story/shape/scenarioShape.ts';
 import { integer, record, text } from '../../scenarios/story/shape/shape.ts';
 import { type RunEnd, RECORDED_VERSION } from '../../scenarios/story/inputs/liveInput.ts';
-import { withoutOldPasswords } from '../../scenarios/story/inputs/oldPasswords.ts';
+import { withCurrentNames } from '../../scenarios/story/oldNames.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 interface RecordedHeader {
   readonly recording: 1 | 2 | typeof RECORDED_VERSION;
@@ -64,11 +65,11 @@ export function readRecorded(content: string, part?: number): RecordedPart {
     else recorded.push(parsed({ text: line, line: number }, checkInput));
   });
   const untilUs = Math.max(1, (end as RunEnd | null)?.t ?? recorded.at(-1)?.t ?? 1);
-  const { zablab, build, startedAt } = header;
-  const story = { ...header.story, recorded, until: `${untilUs}us` };
+  const { recording, zablab, build, startedAt } = header;
+  const story = { ...header.story, recording, recorded, until: `${untilUs}us` };
   requireResolvable(story, (index) => ({ text: own[index] ?? '', line: first + 2 + index }));
   const about = { zablab, ...(build !== undefined && { build }), startedAt };
-  return { ...about, story: withoutOldPasswords(story), part: wanted, parts, end };
+  return { ...about, story: migrated(story), part: wanted, parts, end };
 }
 
 /** @throws ScenarioError with its position if an input does not fit the story. */
@@ -109,8 +110,9 @@ function checkHeader(value: unknown): RecordedHeader {
     };
     throw new ScenarioError(['recording'], { id: 'recorded.version', params });
   }
-  checkShape(partShape, value, []);
-  return value as RecordedHeader;
+  const header = withCurrentNames(value);
+  checkShape(partShape, header, []);
+  return header as RecordedHeader;
 }
 
 const endShape = record({ t: integer(0), events: integer(0), digest: text(16, 16) }, [

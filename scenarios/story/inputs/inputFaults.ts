@@ -10,7 +10,7 @@ import { resolveSteps } from '../resolve/resolveSteps.ts';
 import { type Cast, clientProcess } from '../resolve/servers.ts';
 import { readIntervention } from '../intervention/readIntervention.ts';
 import type { LiveInput } from './liveInput.ts';
-import { type Credentials, WireConnection } from './wireConnection.ts';
+import { WireConnection } from './wireConnection.ts';
 
 /** `afterUs`: 0 for what happens at once; a fault that ends by itself has an end after some time. */
 export interface LiveFault {
@@ -23,27 +23,20 @@ export const relayOf = (cast: Cast): ProcessId => clientProcess(cast, cast.clien
 
 export class InputFaults {
   private cast: Cast;
-  /** How many were valid. Null in a recording of format 1, where `leader` in a verb with `for` kept its first meaning. */
-  private verbs: number | null;
+  /** How many were valid. */
+  private verbs = 0;
   private readonly connections = new Map<number, WireConnection>();
   /** By name: `letGo` is valid only beside its `hold`, and `heal` does more beside an `isolate`. */
   private readonly holds = new Map<string | undefined, AuthoredStep>();
 
   private readonly frameBytesMax: number;
-  private readonly credentials: Credentials;
   private readonly superDigest: string | undefined;
 
   /** @param superDigest - The digest for which `SUPERUSER_OF_FILE` stands. */
-  constructor(
-    cast: Cast,
-    { ensemble, recording = 1 }: Pick<Scenario, 'ensemble' | 'recording'>,
-    superDigest?: string,
-  ) {
+  constructor(cast: Cast, { ensemble }: Pick<Scenario, 'ensemble'>, superDigest?: string) {
     this.superDigest = superDigest;
     this.cast = { ...cast, isServing: true };
     this.frameBytesMax = ensemble.juteMaxBuffer ?? FRAME_BYTES_MAX;
-    this.verbs = recording === 1 ? null : 0;
-    this.credentials = recording < 3 ? 'passwords' : 'digests';
   }
 
   /**
@@ -51,7 +44,7 @@ export class InputFaults {
    * @throws MalformedFrame where the connection must end.
    */
   admit(input: LiveInput): LiveInput | null {
-    if (input.kind !== 'bytes' || this.credentials === 'passwords') return input;
+    if (input.kind !== 'bytes') return input;
     const bytes = this.wireOf(input.connection).admit(input.bytes, this.superDigest);
     return bytes.length === 0 ? null : { ...input, bytes };
   }
@@ -99,7 +92,7 @@ export class InputFaults {
   }
 
   private wireOf(connection: number): WireConnection {
-    const wire = this.connections.get(connection) ?? new WireConnection(this.frameBytesMax, this.credentials);
+    const wire = this.connections.get(connection) ?? new WireConnection(this.frameBytesMax);
     this.connections.set(connection, wire);
     return wire;
   }
@@ -125,9 +118,9 @@ export class InputFaults {
     const { steps } = resolveSteps([step, ...this.holds.values()], {
       ...this.cast,
       hidesSpare: !('start' in step),
-      ...(this.verbs !== null && { verb: this.verbs }),
+      verb: this.verbs,
     });
-    if (this.verbs !== null) this.verbs++;
+    this.verbs++;
     this.cast = afterStart(this.cast, step);
     if ('hold' in step) this.holds.set(step.as, step);
     if ('isolate' in step) this.holds.set('', step);

@@ -26,9 +26,6 @@ import { markedAsDigested, withoutPasswords } from './withoutPasswords.ts';
 
 type Sent = Exclude<RelayCommand['message'], 'close'>;
 
-/** What `auth` requests have. Recordings before format 3 have passwords. */
-export type Credentials = 'passwords' | 'digests';
-
 const LENGTH_BYTES = 4;
 /** A digest may be this much longer than its password. */
 const DIGEST_BYTES = 29;
@@ -40,13 +37,10 @@ export class WireConnection {
   /** Requests that could not be read: their replies say so, in their order. */
   private readonly unreadable = new Set<number>();
 
-  private readonly credentials: Credentials;
-
   /** @param bytesMax - `jute.maxbuffer`. */
-  constructor(bytesMax: number, credentials: Credentials) {
+  constructor(bytesMax: number) {
     this.outside = new FrameSplitter(bytesMax);
-    this.frames = new FrameSplitter(credentials === 'digests' ? bytesMax + DIGEST_BYTES : bytesMax);
-    this.credentials = credentials;
+    this.frames = new FrameSplitter(bytesMax + DIGEST_BYTES);
   }
 
   /**
@@ -134,7 +128,7 @@ export class WireConnection {
   private read(xid: number, type: Parameters<typeof readRequest>[0], from: JuteReader): ServiceRequest {
     try {
       const request = readRequest(type, from);
-      return request.type === 'auth' && this.credentials === 'digests' ? markedAsDigested(request) : request;
+      return request.type === 'auth' ? markedAsDigested(request) : request;
     } catch (error) {
       // An identity is read by the connection itself, which ends when it cannot be.
       if (!(error instanceof MalformedFrame) || type === 'auth') throw error;

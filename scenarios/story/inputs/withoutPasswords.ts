@@ -4,7 +4,7 @@
  */
 import { JuteReader, MalformedFrame, readRequest, requestFrame, typeOfOpcode } from '../../../model/index.ts';
 import { digestId } from '../../../model/znodes/requests/authentication.ts';
-import type { AuthRequest, Request } from '../../../model/znodes/requests/request.ts';
+import type { AuthRequest } from '../../../model/znodes/requests/request.ts';
 import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
 import { SUPERUSER_OF_FILE } from './serviceForTests.ts';
 
@@ -29,7 +29,8 @@ export function withoutPasswords(frame: Uint8Array, superDigest?: string): Uint8
   if (!WITH_ACL.some((one) => one === type) || type === undefined) return frame;
   try {
     const request = readRequest(type, from);
-    if (!hasPassword(request)) return frame;
+    const parts: readonly object[] = request.type === 'multi' ? request.parts : [request];
+    if (!parts.some((part) => aclOf(part).some(isIgnored))) return frame;
     const clean =
       request.type === 'multi' ? { ...request, parts: request.parts.map(numbered) } : numbered(request);
     return written(clean as Parameters<typeof written>[0]);
@@ -37,13 +38,6 @@ export function withoutPasswords(frame: Uint8Array, superDigest?: string): Uint8
     if (error instanceof MalformedFrame) return frame;
     throw error;
   }
-}
-
-/** @param request - As a client has sent it. */
-export function hasPassword(request: Request): boolean {
-  if (request.type === 'auth') return (request.auth ?? '') !== '' && request.auth !== PUBLIC_CREDENTIALS;
-  const parts: readonly object[] = request.type === 'multi' ? request.parts : [request];
-  return parts.some((part) => aclOf(part).some(isIgnored));
 }
 
 /** @returns A request that has passed `withoutPasswords`, as a server must read it. */

@@ -8,7 +8,6 @@ import { resolveScenario, runScenario, type Scenario } from '../../../api/index.
 import { readRecorded } from '../../../clients/host/readRecorded.ts';
 import { storyFromLink } from '../../../scenarios/story/link/storyLink.ts';
 import { Host } from '../../../clients/host/host.ts';
-import { LiveEnsemble } from '../../../clients/host/liveEnsemble.ts';
 import { servingStory } from '../../../clients/host/servingStory.ts';
 import { RunRecorder, storyOfRun } from '../../../search/programs/runRecorder.ts';
 import { answerOf, builtProgram, folderWith } from '../../cli/host.ts';
@@ -146,24 +145,21 @@ it('the files of a program that fails have no password', async () => {
 });
 
 it('a recording of format 2 replays with the same identity, and neither its link nor its trace has the password', async () => {
-  const recorder = new RunRecorder();
-  const story = { ...servingStory({ servers: 1 }), recording: 2 } as const;
-  recorder.begin(story);
-  const ensemble = new LiveEnsemble(story, recorder.add);
-  ensemble.awaitService();
-  for (const bytes of [handshake, login, requestFrame(1, creation), getAcl]) {
-    ensemble.give({ kind: 'bytes', connection: 1, server: 1, bytes });
-    ensemble.advance(ensemble.nowUs + 10_000);
-  }
-  recorder.end(ensemble.summary());
+  const story = { ...servingStory({ servers: 1 }), recording: 2 };
+  const frames = [handshake, login, requestFrame(1, creation), getAcl];
   const lines = [
     { recording: 2, zablab: '0.2.0', startedAt: '2026-01-01', story },
-    ...(recorder.run?.inputs ?? []),
-    ensemble.summary(),
+    ...frames.map((frame, index) => ({
+      t: 1_000_000 + index * 10_000,
+      connection: 1,
+      server: 1,
+      bytes: Buffer.from(frame).toString('base64url'),
+    })),
+    { t: 1_040_000, tick: 0 },
   ];
   writeFileSync(join(folder.path, 'old.ndjson'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
   const { out } = await type('run old.ndjson --json --trace old-trace.ndjson');
-  expect(JSON.parse(out)).toMatchObject({ events: ensemble.summary().events });
+  expect(JSON.parse(out)).toMatchObject({ verdict: 'passed', servers: [{ lastProcessedZxid: '0x2' }] });
   const trace = readFileSync(join(folder.path, 'old-trace.ndjson'), 'utf8');
   const { scenario } = JSON.parse(trace.slice(0, trace.indexOf('\n'))) as { scenario: Scenario };
   expect(trace).toContain(ANN);

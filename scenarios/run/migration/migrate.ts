@@ -20,6 +20,7 @@ import { endAheadOf, isProcedure, unwatched } from '../steadyEnd.ts';
 import { withIdleCopies } from '../written/idleCopies.ts';
 import { watchIdleSteps } from './idleSteps.ts';
 import { ImpliedEnds } from './impliedEnds.ts';
+import { withCurrentRecording } from './recording.ts';
 import { rewritesOf } from './rewrites.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { countingLate, type Firing, firingsIn, sharedTriggersOf, withFirings } from './sharedTriggers.ts';
@@ -36,11 +37,13 @@ const stored = new WeakMap<Scenario, Scenario>();
 export function migrated(given: PlainStory): Scenario {
   const old = asScenario(given);
   const { zablab } = Object(old) as Partial<Scenario>;
-  if ((zablab !== 1 && zablab !== 2) || isWritten(old)) return old;
+  if (isWritten(old)) return old;
+  if (zablab !== 1 && zablab !== 2) return withCurrentRecording(old);
   resolveScenario(old);
-  const story: Scenario = { ...old, zablab: 3, ...(zablab === 1 && defaultsOfFormat1(old)) };
+  const story = withCurrentRecording({ ...old, zablab: 3, ...(zablab === 1 && defaultsOfFormat1(old)) });
   const result = mayDiffer(story) ? withOldRules(story) : story;
-  stored.set(result, old);
+  // The inputs of an old recording have passwords, so they are not kept.
+  stored.set(result, story.recorded === old.recorded ? old : { ...story, zablab });
   return result;
 }
 

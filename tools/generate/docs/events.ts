@@ -100,7 +100,7 @@ These three steps each wait for an event:
 A story writes a zxid as \`'1.2'\`, for epoch 1 and counter 2. In code, the same zxid is the number \`1 * 2 ** 32 + 2\`.
 
 Some fields are marked as fields that only code can read. A story cannot wait for their values, but they are in traces and in the events that
-claims and your own properties receive. A field whose name ends in \`?\` may be absent. \`voters\` and \`acks\` are lists of server ids, and \`removed\` is a list of
+claims receive. A field whose name ends in \`?\` may be absent. \`voters\` and \`acks\` are lists of server ids, and \`removed\` is a list of
 zxids. TypeScript knows the type of each field, and \`run --trace FILE\` shows its values.
 
 When a claim receives an event of a client, \`by\` is the name or number that the story gives that client, such as \`alice\`.

@@ -87,6 +87,8 @@ it('a condition that is not a claim is refused in a test', () => {
 
 it.each(['field.mjs', 'named.mjs'])('and in the module %s', async (file) => {
   const { code, out, err } = await zablab(['check', file, '--no-built-in'], { directory: place.path });
-  expect(out + err).toContain('write claim: always(…)');
+  expect(out + err).toContain(
+    `${file}: always: import always from 'zablab/test', and write claim: always(…)`,
+  );
   expect(code).toBe(2);
 });

@@ -142,7 +142,7 @@ function described(exports: Exports): Description {
   const { default: exported, seeds = ['1'] } = exports;
   const claim = invariantIn(exports, path);
   if (claim !== null) {
-    checkOptions(path, claim, invariantRules, ['story', ...requiredClaims(claim, true)]);
+    checkOptions(path, claim, invariantRules, ['story', ...requiredClaims(claim, true, path)]);
     const place: Required<Pick<Place, 'directory' | 'usedFiles'>> = {
       directory: dirname(bundle.path),
       usedFiles: [],

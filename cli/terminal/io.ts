@@ -1,7 +1,26 @@
 /** What the command line needs from its process, so that tests can replace it. */
-import { type InspectColor, styleText } from 'node:util';
+import { styleText } from 'node:util';
 import { EXIT, type InputError } from './errors.ts';
 import type { CliMessage } from './language/message.ts';
+
+export const STYLES = [
+  'bold',
+  'dim',
+  'red',
+  'green',
+  'yellow',
+  'blue',
+  'magenta',
+  'cyan',
+  'greenBright',
+  'yellowBright',
+  'blueBright',
+  'magentaBright',
+  'cyanBright',
+] as const;
+
+/** Not the type of Node: the declarations of the package must compile without Node's types. */
+export type Style = (typeof STYLES)[number];
 
 /** Standard output or standard error. */
 export interface Output {
@@ -12,7 +31,7 @@ export interface Output {
   readonly narrowColumns?: number | undefined;
   write(text: string): void;
   /** `util.styleText` for this stream, which heeds NO_COLOR and FORCE_COLOR. An output without it has no colours. */
-  readonly styleText?: ((style: InspectColor, text: string) => string) | undefined;
+  readonly styleText?: ((style: Style, text: string) => string) | undefined;
   /** How many bytes wait for a reader. */
   readonly unread?: () => number;
 }

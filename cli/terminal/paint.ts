@@ -1,24 +1,6 @@
 /** Colours, where Node finds that the stream shows them. No information is conveyed by colour alone. */
 import { sealed } from './guard.ts';
-import type { Output } from './io.ts';
-
-const STYLES = [
-  'bold',
-  'dim',
-  'red',
-  'green',
-  'yellow',
-  'blue',
-  'magenta',
-  'cyan',
-  'greenBright',
-  'yellowBright',
-  'blueBright',
-  'magentaBright',
-  'cyanBright',
-] as const;
-
-type Style = (typeof STYLES)[number];
+import { type Output, type Style, STYLES } from './io.ts';
 
 export interface Paint extends Readonly<Record<Style, (text: string) => string>> {
   readonly isColorSupported: boolean;

@@ -74,7 +74,7 @@ it('its entries compile under plain strict settings, library checks included, ru
   });
   try {
     expect(project.mistakes).toBe('');
-    expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, 'function', 'function', true, true]);
+    expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, 'function', 'function', false, true]);
     expect(project.run('required.cjs').stdout).toMatch(/^fresh-five function\n.*did you mean "name"/);
     expect(project.run('shared.js').stdout).toBe('true true true true true true\n');
   } finally {

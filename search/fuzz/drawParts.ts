@@ -82,8 +82,11 @@ const OWN_SCHEDULES: Readonly<Partial<Record<Schedule, ProfileName>>> = {
 
 function hasSchedule(profile: ProfileName, search: SearchName, way: Schedule): boolean {
   if (isMixed(profile)) return true;
-  if (search !== 'phases') return way === 'timed';
-  return way !== 'timed' && (OWN_SCHEDULES[way] ?? profile) === profile;
+  if (way === 'timed') return search !== 'phases';
+  const owner = OWN_SCHEDULES[way];
+  return owner === undefined
+    ? search === 'phases'
+    : owner === profile && (search === 'swarm' || search === 'phases');
 }
 
 interface Asked {
@@ -156,8 +159,8 @@ const drawBrief = (choices: RandomChoices): Partial<Parts> => ({
 /** Two leaders overlap for longer than a session lasts only if the ticks are long. */
 const OF_SPLIT_BRAIN = {
   busyMs: 60_000,
-  tickTime: 500,
-  syncLimit: 4,
+  tickTime: 800,
+  syncLimit: 3,
   disturbances: 12,
   aimedPercent: 30,
   steadyMs: 1_000,

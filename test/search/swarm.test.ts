@@ -44,7 +44,7 @@ describe('a swarm', () => {
   it.each(profileNames.filter((name) => name !== 'all' && name !== 'reconfig'))(
     'of %s has few kinds of disturbances, which differ between runs',
     (profile) => {
-      const swarms = swarmsOf(profile, 60);
+      const swarms = swarmsOf(profile, 150);
       for (const { kinds, disturbances } of swarms) {
         expect(kinds.length).toBeLessThanOrEqual(6);
         expect(disturbances).toBeGreaterThanOrEqual(kinds.length);
@@ -76,7 +76,7 @@ describe('a swarm', () => {
     expect(lines.map((line) => say(line, 'en'))).toMatchInlineSnapshot(`
       [
         "3 servers and 1 observer",
-        "tickTime 500 ms, initLimit 5, syncLimit 4",
+        "tickTime 800 ms, initLimit 5, syncLimit 3",
         "a snapshot every 19 transactions",
         "messages take 500us..2ms, a disk sync 500us..2ms, a hand-over between threads 1us..500us",
         "1 client, 5 bursts of writes and one write every 1000 ms",
@@ -87,7 +87,7 @@ describe('a swarm', () => {
     expect(lines.map((line) => say(line, 'zh-CN'))).toMatchInlineSnapshot(`
       [
         "3 台服务器、1 台观察者",
-        "tickTime 500 毫秒，initLimit 5，syncLimit 4",
+        "tickTime 800 毫秒，initLimit 5，syncLimit 3",
         "每 19 个事务一份快照",
         "消息延迟 500us..2ms，落盘 500us..2ms，线程间交接 1us..500us",
         "1 个客户端，5 批写入，外加每 1000 毫秒一次",

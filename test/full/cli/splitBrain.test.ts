@@ -4,6 +4,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const SEARCH = ['fuzz', '--profile', 'split-brain', '--workers', '1'];
+/** About one run in twelve has a stale read. */
+const RUNS = ['--runs', '50'];
 
 interface Answer {
   readonly runsWithout: number;
@@ -22,9 +24,9 @@ const answerIn = <Found = Answer>({ out }: { readonly out: string }): Found =>
 
 it('begins with the answer, leaves no file, and its command shows the stale read', async () => {
   const { type, files } = inFolder();
-  const searched = await type(...SEARCH, '--runs', '2', '--json');
+  const searched = await type(...SEARCH, ...RUNS, '--json');
   expect(searched.err).toMatch(
-    /^profile .*\nopen bugs switched off\n(?:\d of 2 runs .*\n)*\nNo split brain in 2 runs/,
+    /^profile .*\nopen bugs switched off\n(?:\d+ of 50 runs .*\n)*\nNo split brain in 50 runs/,
   );
   const { command } = answerIn(searched).clients.staleAfterSync;
   expect(searched.err).toContain(command);
@@ -36,7 +38,7 @@ it('begins with the answer, leaves no file, and its command shows the stale read
       opened.replaceAll(/\s+/g, ' '),
     ) ?? [];
   const [, saved = ''] = /zablab run (\S+)/.exec(opened) ?? [];
-  expect((await type('run', saved, '--until', '5s')).out.replaceAll(/\s+/g, ' ')).toContain(stale);
+  expect((await type('run', saved, '--until', '70s')).out.replaceAll(/\s+/g, ' ')).toContain(stale);
 });
 
 it('counts the same in a report of shards, also if runs were done twice', async () => {
@@ -53,7 +55,10 @@ it('counts the same in a report of shards, also if runs were done twice', async 
 });
 
 it('reports the failure of a variation, and then does not say that there was no split brain', async () => {
-  const { code, out } = await inFolder().type(...SEARCH, '--set', 'variants=ZOOKEEPER-1412', '--runs', '1');
+  const { type } = inFolder();
+  const search = [...SEARCH, '--set', 'variants=ZOOKEEPER-1412'];
+  const [, run = ''] = /violated in runs? (\d+)/.exec((await type(...search, ...RUNS)).out) ?? [];
+  const { code, out } = await type(...search, '--only', run);
   expect(code).toBe(1);
   expect(out).toMatch(/Split brain was not ruled out[^]*answers are current[^]*\/overlap/);
   expect(out).not.toContain('No split brain');

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ZabProcess } from '../../../model/index.ts';
 import { fuzzCase } from '../../../search/fuzz/fuzzCase.ts';
 import { played } from './stories.ts';
+import { drawSwarm } from '../../../search/fuzz/swarm.ts';
 
 const local = { readOnlyMode: true, localSessionsEnabled: true, localSessionsUpgradingEnabled: true };
 const alone = [
@@ -83,8 +84,10 @@ it('the search has clients at read-only servers once the setting is on', () => {
     return isSeen;
   };
   const settings = Object.keys(local).map((key) => `${key}=true`);
-  // About one run in twenty has one.
-  const seed = Array.from({ length: 200 }, (_, index) => index).find((index) => hasReader(index, settings));
+  // Few runs have one, and some draw the setting themselves.
+  const seed = Array.from({ length: 600 }, (_, index) => index)
+    .filter((index) => drawSwarm({ profile: 'sessions' }, `1/${index}`).ensemble?.readOnlyMode !== true)
+    .find((index) => hasReader(index, settings));
   expect(seed).toBeDefined();
   expect(hasReader(seed ?? 0, [])).toBe(false);
 });

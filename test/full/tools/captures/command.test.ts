@@ -25,6 +25,7 @@ const folder = folderWith({
   'good.ndjson.gz': gzipSync(good),
   'named-otherwise': gzipSync(good),
   'tree.ndjson': sequence,
+  'replaced.ndjson': sequence.replace('basic', '\uFFFD'),
   'tree.ndjson.gz': gzipSync(sequence),
   'tree-differs.ndjson': sequence.replace('"zxid": 3', '"zxid": 4'),
   'tree-cut.ndjson': `${opening}{"c": "c0", "op": "creat", "args": {}}\n`,
@@ -90,6 +91,7 @@ describe('a recording that differs', () => {
 describe('the answers of a server', () => {
   it.each([
     ['tree.ndjson', '1 sequence, 3 steps, 3 agree'],
+    ['replaced.ndjson', '1 sequence, 3 steps, 3 agree'],
     ['tree.ndjson.gz', '1 sequence, 3 steps, 3 agree'],
     ['paths.ndjson', '1 sequence, 1 step, 1 agrees'],
   ])('%s is recognised: %s', async (file, verdict) => {

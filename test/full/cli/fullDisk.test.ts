@@ -25,7 +25,7 @@ until: 2s
   'never.mjs':
     'import { always } from "zablab/test";\nexport default { story: "one-write", claim: always(() => false) };\n',
 };
-const FUZZ = 'fuzz --bug half-is-a-quorum --profile split-brain --runs 3 --workers 1';
+const FUZZ = 'fuzz --bug half-is-a-quorum --profile elections --servers 4 --runs 3 --workers 1';
 
 function laboratory(more: Readonly<Record<string, string>> = {}) {
   const folder = folderWith({ ...inputs, ...more });

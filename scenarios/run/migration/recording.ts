@@ -21,7 +21,7 @@ const SETTING_MAX = 2_147_483_647;
 /** @throws ScenarioError at the first mistake of a story with older inputs. */
 export function withCurrentRecording(story: Scenario): Scenario {
   const { recording = 1, recorded } = Object(story) as Partial<Scenario>;
-  if (recorded === undefined || recording === RECORDED_VERSION) return story;
+  if ((recorded?.length ?? 0) === 0 || recording === RECORDED_VERSION) return story;
   resolveScenario(story);
   const current: Scenario = { ...story, recording: RECORDED_VERSION, recorded: admitted(story) };
   return recording === 1

@@ -2,6 +2,7 @@
 import { caught, throws } from '../../../sim/data/thrown.ts';
 import { targetsIn } from '../../../sim/faults/targets.ts';
 import { AssertionError, type ProcessId } from '../../../sim/index.ts';
+import type { AnyWorld } from '../../../sim/kernel/anyWorld.ts';
 import type { AuthoredInput } from '../../story/authored/authoredInput.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { InputFaults } from '../../story/inputs/inputFaults.ts';
@@ -56,7 +57,7 @@ function meaningsUntil(story: Scenario, untilUs: number): Meanings {
   // The replay reports an assertion that fails.
   caught(AssertionError, () => {
     while (run.step(untilUs))
-      for (const [name, [ids]] of Object.entries(run.world.hits.byName))
+      for (const [name, [ids]] of Object.entries((run.world as unknown as AnyWorld).hits.byName))
         if (ids !== undefined && !meanings.has(sharedName(name))) meanings.set(sharedName(name), ids);
   });
   return meanings;

@@ -50,7 +50,7 @@ export type Gap =
  * `unknown`: the replies may show a violation, and the checker cannot tell. `none`: no reply shows one, but the history does not record all
  * that could break the guarantee.
  */
-export type HistoryVerdict = SearchAnswer | 'none';
+type HistoryVerdict = SearchAnswer | 'none';
 
 export interface Finding {
   readonly guarantee: Guarantee;

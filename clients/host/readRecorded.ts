@@ -36,7 +36,7 @@ export interface RecordedPart extends Omit<RecordedHeader, 'recording'> {
 
 const BEGINNING = '{"recording":';
 
-export const isRecorded = (beginning: string): boolean => beginning.startsWith(BEGINNING);
+const isRecorded = (beginning: string): boolean => beginning.startsWith(BEGINNING);
 
 /**
  * @param part - From 1; the last one by default.

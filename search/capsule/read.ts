@@ -24,5 +24,5 @@ export function readCapsule(source: string | Uint8Array): Capsule {
 }
 
 /** For callers that know the size of a file before they read it. */
-export const capsuleTooLarge = (bytes: number): ScenarioError =>
+const capsuleTooLarge = (bytes: number): ScenarioError =>
   new ScenarioError([], { id: 'capsule.tooLarge', params: { bytes, bytesMax: CAPSULE_BYTES_MAX } });

@@ -38,7 +38,7 @@ export interface Replay {
 }
 
 /** How many recorded decisions and faults happened again with the same meaning. */
-export interface Fidelity {
+interface Fidelity {
   readonly matched: number;
   /** Number of decisions and faults in the capsule. */
   readonly recorded: number;
@@ -47,7 +47,7 @@ export interface Fidelity {
 }
 
 /** The recorded value and the one in the replay; null if there was none. */
-export interface ReplayDifference {
+interface ReplayDifference {
   readonly recorded: RecordedDecision | null;
   readonly came: RecordedDecision | null;
 }

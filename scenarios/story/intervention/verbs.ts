@@ -9,7 +9,7 @@ import { serviceVerbs } from '../verbs/znodes.ts';
 export type InterventionName = Exclude<VerbName, 'multi'>;
 
 /** The subject of a verb, for menus. */
-export type InterventionGroup = VerbGroup;
+type InterventionGroup = VerbGroup;
 
 export interface InterventionVerb {
   readonly verb: InterventionName;

@@ -1,5 +1,5 @@
 # A million writes to a hundred znodes. bench/README.md has the memory that it takes.
-zablab: 2
+zablab: 3
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, variants: [ ZOOKEEPER-1154 ] }
+zablab: 3
+ensemble: { servers: 3, variants: [ ZOOKEEPER-1154 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

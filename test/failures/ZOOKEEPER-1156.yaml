@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, variants: [ ZOOKEEPER-1156 ] }
+zablab: 3
+ensemble: { servers: 3, variants: [ ZOOKEEPER-1156 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

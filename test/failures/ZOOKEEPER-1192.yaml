@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 7, tickTime: 200, variants: [ ZOOKEEPER-1192 ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 7, tickTime: 200, variants: [ ZOOKEEPER-1192 ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

@@ -1,6 +1,7 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, syncLimit: 3,
-  variants: [ ZOOKEEPER-1343 ] }
+  variants: [ ZOOKEEPER-1343 ],
+  clientExpiry: false }
 network: { latency: 10ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 4, observers: [ 4 ], variants: [ ZOOKEEPER-1419 ] }
+zablab: 3
+ensemble: { servers: 4, observers: [ 4 ], variants: [ ZOOKEEPER-1419 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

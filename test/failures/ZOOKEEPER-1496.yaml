@@ -1,7 +1,8 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: [ 2 ], maxSessionTimeout: 400,
-  variants: [ ZOOKEEPER-1496 ] }
-network: { latency: 1ms }
+  variants: [ ZOOKEEPER-1496 ],
+  clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: 2 }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, release: 3.4.5 }
 bugs: fixed
 steps:

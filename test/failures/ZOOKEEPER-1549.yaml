@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 500, variants: [ ZOOKEEPER-1549 ] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -1,6 +1,6 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, initLimit: 5,
-  maxNotificationInterval: 400, release: 3.4.5 }
+  maxNotificationInterval: 400, release: 3.4.5, clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

@@ -1,7 +1,8 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: [ 2, 3 ], spare: [ 4, 5, 6 ], reconfigEnabled: true,
-  variants: [ ZOOKEEPER-1783 ] }
-network: { latency: 1ms }
+  variants: [ ZOOKEEPER-1783 ],
+  clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [ 2, 3, 6 ] }

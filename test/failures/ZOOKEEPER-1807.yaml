@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, spare: [ 5, 6, 7 ], variants: [ ZOOKEEPER-1807 ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 3, spare: [ 5, 6, 7 ], variants: [ ZOOKEEPER-1807 ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [ 1, 2, 3, 6 ] }

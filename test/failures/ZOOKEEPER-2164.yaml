@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, release: 3.5.7 }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 4, observers: [ 4 ], spare: [ 5 ],
   variants: [ ZOOKEEPER-2212 ] }
 network: { latency: 1ms }

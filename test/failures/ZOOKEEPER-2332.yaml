@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 500, release: 3.8.0 }
 network: { latency: 1ms }
 disk: { sync: 1ms }

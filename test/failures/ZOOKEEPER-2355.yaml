@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, observers: [ 3 ], variants: [ ZOOKEEPER-2355 ] }
+zablab: 3
+ensemble: { servers: 3, observers: [ 3 ], variants: [ ZOOKEEPER-2355 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, release: 3.5.9 }
+zablab: 3
+ensemble: { servers: 3, release: 3.5.9, clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 100us

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: [ 3 ], spare: [ 4 ], reconfigEnabled: false,
   variants: [ ZOOKEEPER-2819 ] }
 network: { latency: 1ms }

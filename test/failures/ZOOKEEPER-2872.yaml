@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, tickTime: 500, release: 3.5.9 }
+zablab: 3
+ensemble: { servers: 3, tickTime: 500, release: 3.5.9, clientExpiry: false }
 network: { partitions: stall }
 disk: { sync: 5ms }
 steps:

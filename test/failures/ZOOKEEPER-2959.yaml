@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 4, observers: [ 4 ], release: 3.4.9 }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 4, observers: [ 4 ], release: 3.4.9, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

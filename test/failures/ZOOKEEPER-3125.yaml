@@ -1,7 +1,8 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: [ 3, 4 ], observers: [ 4 ], snapCount: 2,
-  variants: [ ZOOKEEPER-3125 ] }
-network: { latency: 1ms }
+  variants: [ ZOOKEEPER-3125 ],
+  clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: 3 }

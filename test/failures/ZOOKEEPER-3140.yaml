@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, release: 3.5.9, tickTime: 50 }
 network: { latency: 1ms }
 bugs: fixed

@@ -1,6 +1,7 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, snapCount: 2,
-  variants: [ ZOOKEEPER-3642 ] }
+  variants: [ ZOOKEEPER-3642 ],
+  clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

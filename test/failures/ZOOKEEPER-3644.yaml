@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 1, standalone: true, release: 3.5.6,
   snapshotTrustEmpty: true }
 bugs: fixed

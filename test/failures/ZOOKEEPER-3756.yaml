@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 5, release: 3.5.7 }
+zablab: 3
+ensemble: { servers: 5, release: 3.5.7, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400,
   release: 3.5.8, spare: [ 4 ], reconfigEnabled: false }
 network: { latency: 1ms }

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, variants: [ ZOOKEEPER-4394 ] }
+zablab: 3
+ensemble: { servers: 3, variants: [ ZOOKEEPER-4394 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 1ms

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, tickTime: 200, variants: [ ZOOKEEPER-4643 ] }
+zablab: 3
+ensemble: { servers: 3, tickTime: 200, variants: [ ZOOKEEPER-4643 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 5ms }
 steps:

@@ -1,5 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, tickTime: 500, variants: [trunc-of-committed, ZOOKEEPER-5094] }
+zablab: 3
+ensemble: { servers: 3, tickTime: 500, variants: [trunc-of-committed, ZOOKEEPER-5094], clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, write: { path: /x, value: '1', through: 3, session: kept } }

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: [ 2, 3 ], variants: [ ZOOKEEPER-596 ] }
+zablab: 3
+ensemble: { servers: [ 2, 3 ], variants: [ ZOOKEEPER-596 ], clientExpiry: false }
 network: { latency: 100us..10ms, partitions: stall }
 disk: { sync: 100ms }
 steps:

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, variants: [ ZOOKEEPER-962 ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 3, variants: [ ZOOKEEPER-962 ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 steps:
   - { at: 0s, start: all }

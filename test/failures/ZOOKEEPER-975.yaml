@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 2, variants: [ ZOOKEEPER-975 ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 2, variants: [ ZOOKEEPER-975 ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [ 1, 2 ], apart: 1ms }

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 1, variants: [ ack-before-sync ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 1, variants: [ ack-before-sync ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: 1 }

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, tickTime: 500, variants: [ ack-outlives-log ] }
+zablab: 3
+ensemble: { servers: 3, tickTime: 500, variants: [ ack-outlives-log ], clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: [ 3, 5 ], tickTime: 200, spare: [ 7, 8 ], variants: [ activate-older ] }
 network: { latency: 1ms }
 disk: { sync: 5ms }

@@ -1,6 +1,7 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: [ 2, 4, 5 ], spare: [ 6 ],
-  variants: [ activated-before-commit ] }
+  variants: [ activated-before-commit ],
+  clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 steps:

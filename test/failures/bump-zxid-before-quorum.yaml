@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, tickTime: 200, variants: [ bump-zxid-before-quorum ] }
+zablab: 3
+ensemble: { servers: 3, tickTime: 200, variants: [ bump-zxid-before-quorum ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

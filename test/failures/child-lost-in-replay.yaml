@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, snapCount: 8, variants: [ child-lost-in-replay ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: [ 2, 3 ], variants: [ commit-after-hand-over ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: [ 2, 3 ], variants: [ commit-after-hand-over ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 bugs: fixed
 steps:

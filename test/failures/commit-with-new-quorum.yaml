@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: [ 1, 2, 3, 5 ], variants: [ commit-with-new-quorum ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: [ 1, 2, 3, 5 ], variants: [ commit-with-new-quorum ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

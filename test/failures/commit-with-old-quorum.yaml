@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: [ 3 ], spare: [ 4, 5 ], variants: [ commit-with-old-quorum ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: [ 3 ], spare: [ 4, 5 ], variants: [ commit-with-old-quorum ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 2, snapCount: 2, variants: [ ephemerals-not-indexed ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 2, snapCount: 2, variants: [ ephemerals-not-indexed ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 100us }
 steps:
   - { at: 0s, start: all }

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, tickTime: 200, spare: [ 4, 5, 6 ], variants: [ establish-with-old-quorum ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 3, tickTime: 200, spare: [ 4, 5, 6 ], variants: [ establish-with-old-quorum ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 1ms
 bugs: fixed

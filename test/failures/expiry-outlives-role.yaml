@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 2, tickTime: 200, variants: [ expiry-outlives-role ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 2, tickTime: 200, variants: [ expiry-outlives-role ], clientExpiry: false, clientWaits: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

@@ -1,5 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, variants: [ forget-accepted-epoch ] }
+zablab: 3
+ensemble: { servers: 3, variants: [ forget-accepted-epoch ], clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { after: ackEpochSent by 1, wait: 1ms, restart: 1 }

@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 4, variants: [ half-is-a-quorum ] }
+zablab: 3
+ensemble: { servers: 4, variants: [ half-is-a-quorum ], clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, partition: [ [ 1, 2 ], [ 3, 4 ] ] }

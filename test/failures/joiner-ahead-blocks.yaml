@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400,
   spare: [ 4 ], variants: [ joiner-ahead-blocks ] }
 network: { latency: 1ms }

@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: 1, tickTime: 200, maxNotificationInterval: 400,
-  spare: [ 3, 4 ], variants: [ joiner-round-ignored ] }
-network: { latency: 1ms }
+  spare: [ 3, 4 ], variants: [ joiner-round-ignored ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 steps:
   - { at: 0s, start: [ 1, 4 ] }

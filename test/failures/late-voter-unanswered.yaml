@@ -1,6 +1,6 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: 2, tickTime: 200, maxNotificationInterval: 400,
-  spare: [ 3, 4 ], variants: [ late-voter-unanswered ] }
+  spare: [ 3, 4 ], variants: [ late-voter-unanswered ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 2, variants: [ learners-expire ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 2, variants: [ learners-expire ], clientExpiry: false, clientWaits: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 steps:
   - { at: 0s, start: all }

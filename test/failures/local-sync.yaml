@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: [ 1, 3 ], variants: [ local-sync ] }
-network: { latency: 10ms }
+zablab: 3
+ensemble: { servers: [ 1, 3 ], variants: [ local-sync ], clientExpiry: false }
+network: { latency: 10ms, partitions: stall }
 disk: { sync: 1ms }
 seed: "7"
 steps:

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, release: 3.8.0, variants: [ log-writer-first ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 3, release: 3.8.0, variants: [ log-writer-first ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 100us
 bugs: fixed

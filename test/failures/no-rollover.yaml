@@ -1,5 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, counterMax: 2, variants: [ no-rollover ] }
+zablab: 3
+ensemble: { servers: 3, counterMax: 2, variants: [ no-rollover ], clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { through: 1, path: /x, value: "1", count: 3 } }

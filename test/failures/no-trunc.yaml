@@ -1,5 +1,5 @@
-zablab: 1
-ensemble: { servers: 3, variants: [ no-trunc ] }
+zablab: 3
+ensemble: { servers: 3, variants: [ no-trunc ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

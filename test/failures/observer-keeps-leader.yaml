@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 2, spare: [ 4, 5 ], variants: [ observer-keeps-leader ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,6 +1,6 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: 4, observers: [ 4 ], tickTime: 200,
-  maxNotificationInterval: 1000, variants: [ observers-count ] }
+  maxNotificationInterval: 1000, variants: [ observers-count ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

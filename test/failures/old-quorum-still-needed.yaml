@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, spare: [ 4 ], variants: [ old-quorum-still-needed ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,6 +1,8 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: [ 2, 3, 4 ], spare: [ 5, 6 ],
-  variants: [ pending-blocks-joining ] }
+  variants: [ pending-blocks-joining ],
+  clientExpiry: false,
+  clientWaits: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

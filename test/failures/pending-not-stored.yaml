@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: [ 4 ], spare: [ 5, 6, 7 ], variants: [ pending-not-stored ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, variants: [ returned-session-writes ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 2, counterMax: 2, variants: [ skip-initial-history ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 2, counterMax: 2, variants: [ skip-initial-history ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

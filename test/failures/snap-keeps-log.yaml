@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 4, observers: [ 4 ], tickTime: 500,
   variants: [ snap-keeps-log ] }
 network: { latency: 1ms, partitions: stall }

@@ -1,7 +1,8 @@
-zablab: 1
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, syncLimit: 3,
   maxNotificationInterval: 400, spare: [ 5, 6 ],
-  variants: [ stale-vote-for-joiner ] }
+  variants: [ stale-vote-for-joiner ],
+  clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, variants: [ trunc-keeps-next ] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: [ 2, 3 ], variants: [ two-changes-at-once ] }
-network: { latency: 10ms }
+zablab: 3
+ensemble: { servers: [ 2, 3 ], variants: [ two-changes-at-once ], clientExpiry: false }
+network: { latency: 10ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

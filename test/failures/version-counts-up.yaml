@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 2, spare: [ 3, 4, 5 ], variants: [ version-counts-up ] }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 2, spare: [ 3, 4, 5 ], variants: [ version-counts-up ], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 7, tickTime: 200, initLimit: 9, syncLimit: 3, cnxTimeout: 200, maxNotificationInterval: 400, startup: 300ms, variants: [] }
 network: { latency: 1ms, partitions: drop }
 disk: { sync: 1ms }

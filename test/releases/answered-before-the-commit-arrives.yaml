@@ -1,10 +1,10 @@
-zablab: 1
+zablab: 3
 name: answered-before-the-commit-arrives
 title: The client knows before a follower does
 asks: Three writes through the leader; 1.1 opens the session and 1.5 closes it. What does a slow follower show when the session has just ended?
 source: 'Leader.tryToCommit: commit(zxid) queues the COMMIT for each follower, zk.commitProcessor.commit answers the client'
-ensemble: { servers: 3, tickTime: 800, release: 3.8.0 }
-network: { latency: 200us }
+ensemble: { servers: 3, tickTime: 800, release: 3.8.0, clientExpiry: false }
+network: { latency: 200us, partitions: stall }
 seed: one behind
 steps:
   - { at: 0s, start: all }

@@ -1,7 +1,8 @@
-zablab: 1
+zablab: 3
 title: A disk that fails once
 asks: One write fails on the disk of 1, which works again at once. 1 joins again and is restarted later. Has it everything?
-ensemble: { servers: 3, release: 3.9.5 }
+ensemble: { servers: 3, release: 3.9.5, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, write: { path: /a, value: '1', through: 3, session: kept } }

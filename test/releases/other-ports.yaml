@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title: Server 4 was set up with other ports
 asks: The others expect it at 3888, and it expects them at 3889. Does it join?
 source: QuorumCnxManager.Listener
@@ -30,6 +30,8 @@ ensemble:
       server.4=zk4:2889:3889
       server.5=zk5:2889:3889
     - *a
+  clientExpiry: false
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
 expect:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title: A server that calls itself 0.0.0.0
 asks: 1 is restarted. Does it come back?
 ensemble:
@@ -32,6 +32,8 @@ ensemble:
       server.2=zoo2:2888:3888
       server.3=0.0.0.0:2888:3888
   myid: ['1', '2', '3']
+  clientExpiry: false
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 10s, restart: 1 }

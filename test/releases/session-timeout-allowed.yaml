@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title: The client asks for a session timeout of two minutes
 asks: 'maxSessionTimeout allows it. It stops for a minute: is its lock still there?'
 source: ZooKeeperServer.processConnectRequest
@@ -13,6 +13,8 @@ ensemble:
     server.1=zk1:2888:3888
     server.2=zk2:2888:3888
     server.3=zk3:2888:3888
+  clientExpiry: false
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 5s, create: { path: /lock, ephemeral: true, by: app, timeout: 2m } }

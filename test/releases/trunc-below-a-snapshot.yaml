@@ -1,9 +1,9 @@
-zablab: 1
+zablab: 3
 title: TRUNC to the last transaction of a snapshot that begins an epoch
 asks: 2 has epoch 1 only in snapshot 2.0, and must cut its log back to 1.3. Does it keep that snapshot?
 source: zablab fuzz --search phases
-ensemble: { servers: 3 }
-network: { latency: 1ms }
+ensemble: { servers: 3, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,8 +1,9 @@
-zablab: 1
+zablab: 3
 title: Rolling upgrade from 3.4.14 straight to 3.9.5
 asks: The ensemble is young, and no server has written a snapshot. Does the upgrade work?
 source: Learner.syncWithLeader of 3.4.14; FileTxnSnapLog.restore; ZOOKEEPER-3056
-ensemble: { servers: 3, release: 3.4.14 }
+ensemble: { servers: 3, release: 3.4.14, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 5s, write: { path: /x, value: '1', through: 3, count: 5 } }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, observers: [ 3 ], snapCount: 2 }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,6 +1,6 @@
 # ZOOKEEPER-2099. The servers still have the same znodes when the story ends.
-zablab: 1
-ensemble: { servers: 4, observers: [4], tickTime: 200, variants: [ZOOKEEPER-2099] }
+zablab: 3
+ensemble: { servers: 4, observers: [4], tickTime: 200, variants: [ZOOKEEPER-2099], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: fuzz
-ensemble: { servers: 3, localSessionsEnabled: true, variants: [] }
-network: { latency: 1ms }
+ensemble: { servers: 3, localSessionsEnabled: true, variants: [], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

@@ -1,6 +1,6 @@
-zablab: 1
-ensemble: { servers: 3, tickTime: 200, syncLimit: 3 }
-network: { latency: 100us }
+zablab: 3
+ensemble: { servers: 3, tickTime: 200, syncLimit: 3, clientExpiry: false }
+network: { latency: 100us, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 ensemble: { servers: 4, observers: [4], spare: [5], reconfigEnabled: true, standaloneEnabled: false, maxNotificationInterval: 400 }
 network: { latency: 1ms }
 disk: { sync: 10ms }
@@ -12,5 +12,6 @@ steps:
   - { at: 1.1s, reconfig: { members: [5], through: 3, by: 1 } }
   - { at: 1.25s, cut: [3, 5] }
   - { at: 1.3s, reconfig: { add: [3], remove: [5], through: 3, by: 1 } }
+  - { at: 1.3s, heal: all }
 decisions: ["disk 3 sync #17: 20ms", "disk 3 sync #18: 20ms", "disk 4 sync #16: 5ms"]
 until: 1.5s

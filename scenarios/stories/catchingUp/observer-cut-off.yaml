@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: An observer is cut off
   zh-CN: 观察者被隔离

@@ -1,5 +1,5 @@
 # Observers have the data without a vote: they make reads cheaper and quorums no larger.
-zablab: 1
+zablab: 3
 title:
   en: Two observers
   zh-CN: 两台观察者
@@ -14,7 +14,8 @@ answer:
     Observers do not help when voters fail: with 1 and 3 down, no server can lead.
   zh-CN: 这里两票就够：只计算三台有投票权的服务器，领导者把每次提交通知观察者（INFORM）。有投票权的服务器故障时，观察者帮不上忙：1 和 3 停止后，没有服务器能领导。
 source: QuorumPeer.LearnerType.OBSERVER; Leader.inform, Observer.processPacket
-ensemble: { servers: 5, observers: [4, 5], tickTime: 500 }
+ensemble: { servers: 5, observers: [4, 5], tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: [4, 1, 2, 3, 5], apart: 1s }
   - { at: 6s, write: { path: /seen, value: '1', through: 4 } }

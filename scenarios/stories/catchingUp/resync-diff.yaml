@@ -1,5 +1,5 @@
 # The leader keeps the last few hundred transactions in memory for just this.
-zablab: 1
+zablab: 3
 title:
   en: 'A follower catches up: DIFF'
   zh-CN: 跟随者追赶：DIFF
@@ -11,7 +11,8 @@ answer:
   zh-CN: 它只收到所缺的三个事务（DIFF）。磁盘上已有的内容都保留。
 source: 'LearnerHandler.syncFollower: between minCommittedLog and maxCommittedLog; ZKDatabase.addCommittedProposal'
 show: { headline: data }
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, write: { path: /before, value: '1', through: leader, session: kept } }

@@ -1,5 +1,5 @@
 # What memory no longer holds may still be in the log on disk.
-zablab: 1
+zablab: 3
 title:
   en: A DIFF from the log on disk
   zh-CN: 取自磁盘日志的 DIFF
@@ -12,7 +12,8 @@ answer:
     only those (DIFF).
   zh-CN: 不必：3 磁盘上的日志比内存中的更久远。它从磁盘读出所缺的事务，只发送这些（DIFF）。
 source: LearnerHandler.syncFollower, ZKDatabase.getProposalsFromTxnLog; ZOOKEEPER-1413
-ensemble: { servers: [{ id: 1, log: 1.1-1.3 }, { id: 2, log: 1.1-1.700 }, { id: 3, log: 1.1-1.700 }], tickTime: 500 }
+ensemble: { servers: [{ id: 1, log: 1.1-1.3 }, { id: 2, log: 1.1-1.700 }, { id: 3, log: 1.1-1.700 }], tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: [2, 3] }
   - { after: leaderEstablished by 3, wait: 500ms, start: 1 }

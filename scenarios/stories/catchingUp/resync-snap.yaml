@@ -1,5 +1,5 @@
 # The same lag as in `resync-disk`, with the log on disk turned off: only everything helps.
-zablab: 1
+zablab: 3
 title:
   en: Too far behind for a DIFF
   zh-CN: 落后太多，DIFF 无能为力
@@ -18,6 +18,8 @@ ensemble:
   servers: [{ id: 1, log: 1.1-1.3 }, { id: 2, log: 1.1-1.700 }, { id: 3, log: 1.1-1.700 }]
   tickTime: 500
   snapshotSizeFactor: -1
+  clientExpiry: false
+network: { partitions: stall }
 steps:
   - { at: 0s, start: [2, 3] }
   - { after: leaderEstablished by 3, wait: 500ms, start: 1 }

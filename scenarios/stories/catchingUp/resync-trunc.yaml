@@ -1,5 +1,5 @@
 # An acknowledgement is not a promise that a transaction is kept: a quorum of them is.
-zablab: 1
+zablab: 3
 title:
   en: 'A follower has too much: TRUNC'
   zh-CN: 跟随者多出事务：TRUNC
@@ -16,7 +16,7 @@ answer:
 source: >-
   LearnerHandler.syncFollower: peerLastZxid above maxCommittedLog; Learner.syncWithLeader, ZKDatabase.truncateLog
 show: { headline: data }
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A snapshot takes longer than initLimit
   zh-CN: 快照耗时超过 initLimit

@@ -1,6 +1,6 @@
 # An acknowledgement counts by the id of its server, and outlives the log that it speaks for: with honest disks an
 # answered write is lost.
-zablab: 1
+zablab: 3
 title:
   en: An ACK outlives its log
   zh-CN: 日志已截断，ACK 仍算数
@@ -15,7 +15,7 @@ answer:
     although the client had its answer.
   zh-CN: 只有领导者 3：旧的 ACK 被计入时，1 已经删去了这次写入。3 停止后，写入就丢失了，尽管客户端已被告知成功。
 source: Leader.processAck (acknowledgements by sid), LearnerHandler.syncFollower; docs/decisions/0005
-ensemble: { servers: 3, tickTime: 500, variants: [ack-outlives-log] }
+ensemble: { servers: 3, tickTime: 500, variants: [ack-outlives-log], clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,6 +1,6 @@
 # Two threads of a follower write to one socket. In 3.8.0 nothing says which comes first, and the leader takes the
 # first ACK for that of NEWLEADER.
-zablab: 1
+zablab: 3
 title:
   en: An ACK overtakes another
   zh-CN: 后发先至的 ACK
@@ -22,6 +22,8 @@ ensemble:
   initLimit: 6
   release: 3.8.0
   variants: [log-writer-first]
+  clientExpiry: false
+network: { partitions: stall }
 disk: { append: 1us, sync: 1us }
 steps:
   - { at: 0s, start: [1, 2] }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A late voter delays an election
   zh-CN: 迟到的投票者拖慢了选举

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A write outlives its follower
   zh-CN: 跟随者已宕机，写入仍然生效

@@ -1,5 +1,5 @@
 # With nothing to tell the candidates apart but their ids, the largest one that is heard in time wins.
-zablab: 1
+zablab: 3
 title:
   en: Five fresh servers, all at once
   zh-CN: 五台全新的服务器同时启动
@@ -12,7 +12,8 @@ answer:
     largest id.
   zh-CN: 五台同时启动，所以每台都在选举结束之前听说了 5。历史相同，而 5 的编号最大。
 source: FastLeaderElection.totalOrderPredicate; DSN 2011, Phases 0 to 2
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
 # Whether a follower comes early enough for an empty DIFF, or is sent a SNAP, depends on the seed.

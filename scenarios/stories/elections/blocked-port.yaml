@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The election port is blocked
   zh-CN: 选举端口不通

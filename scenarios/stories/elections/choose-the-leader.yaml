@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Can I choose the leader?
   zh-CN: 可以指定领导者吗？

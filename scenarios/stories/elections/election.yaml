@@ -1,5 +1,5 @@
 # What `zablab run` plays if no story is named. It has no `until`, so that added steps decide its end.
-zablab: 2
+zablab: 3
 title:
   en: An election
   zh-CN: 一次选举

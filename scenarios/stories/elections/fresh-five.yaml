@@ -1,6 +1,6 @@
 # The textbook election: every server that comes changes the minds of those before it, until there are enough to
 # decide.
-zablab: 1
+zablab: 3
 title:
   en: Five fresh servers, one after another
   zh-CN: 五台全新的服务器依次启动
@@ -15,7 +15,8 @@ answer:
   zh-CN: 五台中最先启动的三台是 1、2、3，三台就足以选举，其中 3 的编号最大。4 和 5 到来时，3 已经在领导，而新来的服务器会跟随正常工作的领导者。
 source: FastLeaderElection.lookForLeader, FastLeaderElection.totalOrderPredicate
 show: { layers: [votes, logs, clients] }
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all, apart: 1s }
   - { at: 1.9s, expect: { state: { running: LOOKING }, unless: a quorum has started } }

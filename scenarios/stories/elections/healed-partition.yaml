@@ -1,5 +1,5 @@
 # The side with a quorum continues, the other waits; when the network heals there is nothing to undo.
-zablab: 1
+zablab: 3
 title:
   en: A minority comes back
   zh-CN: 少数派归来
@@ -14,7 +14,7 @@ answer:
     the leader of the other side.
   zh-CN: 1 和 2 只是五台中的两台，所以选不出领导者，也不为客户端服务。网络恢复后，它们跟随另一侧的领导者 5。
 source: 'FastLeaderElection.lookForLeader: FOLLOWING and LEADING notifications'
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, partition: [[1, 2], [3, 4, 5]] }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A server with a higher epoch cannot join
   zh-CN: 纪元更高的服务器无法加入

@@ -1,5 +1,5 @@
 # The last wait is there for the one who comes a little late.
-zablab: 1
+zablab: 3
 title:
   en: A better candidate in the last 200 ms
   zh-CN: 最后 200 毫秒里来了更优的候选者
@@ -11,7 +11,8 @@ answer:
   zh-CN: 领导者是 4。服务器数出法定人数之后，还会等待 200 毫秒，看有没有更好的选票，而 4 的编号比 3 大。
 source: FastLeaderElection.lookForLeader, finalizeWait
 show: { layers: [votes, logs, clients] }
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: [1, 2, 3], apart: 1s }
   # 4 would be too late at 2.5 s: --set start.4=2.5s

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Servers with the same myid
   zh-CN: myid 相同的服务器

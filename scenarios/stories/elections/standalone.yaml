@@ -1,5 +1,5 @@
 # One disk instead of a quorum of disks: what is synced is done, what is not may be gone.
-zablab: 1
+zablab: 3
 title:
   en: One server alone
   zh-CN: 单机运行
@@ -15,7 +15,7 @@ answer:
   zh-CN: 写入一同步到它自己的磁盘，它就应答。/first 已同步，断电后仍在；/second 尚未同步，因此丢失，也没有客户端得到过应答。
 source: 'ZooKeeperServerMain; ZooKeeperServer.setupRequestProcessors: Prep, Sync, Final; SyncRequestProcessor.flush'
 show: { headline: data }
-ensemble: { servers: 1, standalone: true }
+ensemble: { servers: 1, standalone: true, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: 1 }

@@ -1,5 +1,5 @@
 # No quorum, no leader: the price of never having two.
-zablab: 1
+zablab: 3
 title:
   en: Two of five
   zh-CN: 五台之中的两台
@@ -12,7 +12,8 @@ answer:
     so 1 and 2 keep looking.
   zh-CN: 领导者需要全部五台服务器中过半数的选票，不论它们是否在运行：即三票。两票不够，所以 1 和 2 一直在寻找领导者。
 source: QuorumMaj.containsQuorum
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: [1, 2] }
 expect:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The zxid rolls over
   zh-CN: zxid 溢出

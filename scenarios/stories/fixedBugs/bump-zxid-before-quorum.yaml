@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: If a leader took its epoch too early
   zh-CN: 如果领导者过早采用新纪元
@@ -11,7 +11,7 @@ answer:
   en: It reports 3.0, so it seems to have all earlier transactions. Its DIFF has only 3.1, and it never gets 2.1.
   zh-CN: 它报告 3.0，看上去拥有此前的全部事务。它收到的 DIFF 只含 3.1，始终得不到 2.1。
 source: ZOOKEEPER-790; Leader.lead
-ensemble: { servers: 3, tickTime: 200, variants: [bump-zxid-before-quorum] }
+ensemble: { servers: 3, tickTime: 200, variants: [bump-zxid-before-quorum], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: NEWLEADER overtakes the history
   zh-CN: NEWLEADER 抢在历史之前
@@ -9,8 +9,8 @@ answer:
   en: NEWLEADER, where it expects DIFF, TRUNC or SNAP. 1 exits, and 2 is never established.
   zh-CN: 先收到 NEWLEADER，而它等的是 DIFF、TRUNC 或 SNAP。1 退出，2 始终未能确立。
 source: ZOOKEEPER-1136
-ensemble: { servers: 2, variants: [ZOOKEEPER-1136] }
-network: { latency: 1ms }
+ensemble: { servers: 2, variants: [ZOOKEEPER-1136], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

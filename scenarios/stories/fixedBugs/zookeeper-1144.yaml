@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A leader does not count itself
   zh-CN: 领导者没有把自己算进去
@@ -9,8 +9,8 @@ answer:
   en: No. 2 and 3 are a quorum, but 3 does not notice that when its own acknowledgement completes it.
   zh-CN: 不会。2 和 3 构成法定人数，但凑齐法定人数的若是 3 自己的确认，它就察觉不到。
 source: ZOOKEEPER-1144
-ensemble: { servers: 3, variants: [ZOOKEEPER-1144] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [ZOOKEEPER-1144], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An ephemeral znode outlives its session
   zh-CN: 临时 znode 比会话活得更久
@@ -13,8 +13,8 @@ answer:
     /a/a.
   zh-CN: 存在，而且永远存在。领导者在提议结束会话之后仍接受了创建请求，所以再没有什么会删除 /a/a。
 source: ZOOKEEPER-1208
-ensemble: { servers: 1, variants: [ZOOKEEPER-1208] }
-network: { latency: 1ms }
+ensemble: { servers: 1, variants: [ZOOKEEPER-1208], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: The epoch is chosen without the leader
   zh-CN: 选定纪元时没有算上领导者
@@ -11,8 +11,8 @@ answer:
     3 leads all the same.
   zh-CN: 只由 1 和 2 的决定：3 还没有报上自己的，它们就已构成法定人数。此前没有服务器接受过纪元，所以这次 3 仍然成为领导者。
 source: ZOOKEEPER-1270
-ensemble: { servers: 3, variants: [ZOOKEEPER-1270] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [ZOOKEEPER-1270], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An empty follower counts as up to date
   zh-CN: 空的跟随者被当作已同步
@@ -9,8 +9,8 @@ answer:
   en: An empty DIFF, because it has proposed nothing in the new epoch. 1 accepts its leader without 1.1.
   zh-CN: 空的 DIFF，因为它在新纪元里还没有提议过任何事务。1 在没有 1.1 的情况下接受了领导者。
 source: ZOOKEEPER-1319
-ensemble: { servers: 2, variants: [ZOOKEEPER-1319] }
-network: { latency: 1ms }
+ensemble: { servers: 2, variants: [ZOOKEEPER-1319], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A promised epoch is proposed again
   zh-CN: 已被承诺的纪元再次被提议
@@ -9,7 +9,7 @@ answer:
   en: Epoch 2 again, although 1 reports that it has accepted it. It should be 3.
   zh-CN: 还是纪元 2，尽管 1 报告自己已经接受过它。本应是纪元 3。
 source: ZOOKEEPER-1343
-ensemble: { servers: 3, tickTime: 200, syncLimit: 3, variants: [ZOOKEEPER-1343] }
+ensemble: { servers: 3, tickTime: 200, syncLimit: 3, variants: [ZOOKEEPER-1343], clientExpiry: false }
 network: { latency: 10ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

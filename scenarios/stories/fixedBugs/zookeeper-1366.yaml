@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A clock that is set back stalls the election
   zh-CN: 时钟回拨使选举停滞
@@ -11,7 +11,7 @@ answer:
   en: No. 2 measures its wait for followers by that clock, so it is still waiting when the run ends, and 1 is LOOKING.
   zh-CN: 不会。2 用这个时钟计算等待跟随者的时间，所以运行结束时它还在等，而 1 处于 LOOKING。
 source: ZOOKEEPER-1366
-ensemble: { servers: 2, tickTime: 200, initLimit: 5, maxNotificationInterval: 400, release: 3.4.9 }
+ensemble: { servers: 2, tickTime: 200, initLimit: 5, maxNotificationInterval: 400, release: 3.4.9, clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A follower misses a session
   zh-CN: 跟随者漏掉了一个会话
@@ -11,8 +11,8 @@ answer:
     stay.
   zh-CN: 不知道：这个会话没有进入它的会话表。假如 1 成为领导者，它永远不会让该会话过期，/b 会一直留着。
 source: ZOOKEEPER-1367
-ensemble: { servers: 3, variants: [ZOOKEEPER-1367] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [ZOOKEEPER-1367], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A read is answered without its zxid
   zh-CN: 读取的应答不带 zxid
@@ -9,8 +9,8 @@ answer:
   en: No, its zxid is -1. So the client could move to a server that does not have /b yet, and would not notice.
   zh-CN: 没有，其中的 zxid 是 -1。所以客户端可能转到一台还没有 /b 的服务器而毫无察觉。
 source: ZOOKEEPER-1412
-ensemble: { servers: 1, variants: [ZOOKEEPER-1412] }
-network: { latency: 1ms }
+ensemble: { servers: 1, variants: [ZOOKEEPER-1412], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

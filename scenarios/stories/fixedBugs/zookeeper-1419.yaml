@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: Two votes beat each other
   zh-CN: 两张选票互相胜过对方
@@ -9,7 +9,7 @@ answer:
   en: Each beats the other, so an election can go on for ever. In this run 2 wins.
   zh-CN: 两张互相胜过对方，所以选举可能永不结束。这次运行中 2 胜出。
 source: ZOOKEEPER-1419
-ensemble: { servers: 4, observers: [4], variants: [ZOOKEEPER-1419] }
+ensemble: { servers: 4, observers: [4], variants: [ZOOKEEPER-1419], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

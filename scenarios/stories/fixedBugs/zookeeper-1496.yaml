@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An expired session opens again
   zh-CN: 已过期的会话再次打开
@@ -10,8 +10,8 @@ answer:
   en: 'Yes: applying the creation opens the session again. /x is created after the session has ended, and stays.'
   zh-CN: 能：应用创建操作使会话再次打开。/x 在会话结束之后被创建，并且一直留着。
 source: ZOOKEEPER-1496
-ensemble: { servers: [2], maxSessionTimeout: 400, variants: [ZOOKEEPER-1496] }
-network: { latency: 1ms }
+ensemble: { servers: [2], maxSessionTimeout: 400, variants: [ZOOKEEPER-1496], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

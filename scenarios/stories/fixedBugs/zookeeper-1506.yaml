@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A server with a new IP address cannot join
   zh-CN: 换了 IP 地址的服务器无法加入

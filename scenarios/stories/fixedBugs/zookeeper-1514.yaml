@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: Votes of an earlier election make a leader
   zh-CN: 早先选举的选票造就了领导者
@@ -9,8 +9,8 @@ answer:
   en: Only if their votes are of its own round. After its second restart they are not, and 3 leads without comparing.
   zh-CN: 只有这些选票属于它所在的轮次才可以。第二次重启后并非如此，而 3 不作比较就开始领导。
 source: ZOOKEEPER-1514
-ensemble: { servers: 3, variants: [ZOOKEEPER-1514] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [ZOOKEEPER-1514], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An observer drops a write
   zh-CN: 观察者丢掉了写入
@@ -9,8 +9,8 @@ answer:
   en: No. It drops what is committed while it synchronises, and continues with 1.4 after a gap.
   zh-CN: 不能。它丢掉了同步期间提交的事务，隔着缺口从 1.4 继续。
 source: ZOOKEEPER-1551
-ensemble: { servers: 2, observers: [2], variants: [ZOOKEEPER-1551] }
-network: { latency: 1ms }
+ensemble: { servers: 2, observers: [2], variants: [ZOOKEEPER-1551], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A server of 3.5 cannot join servers of 3.4.5
   zh-CN: 3.5 的服务器无法加入 3.4.5 的集群

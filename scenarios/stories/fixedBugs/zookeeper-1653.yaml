@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A crash prevents the next start
   zh-CN: 崩溃导致无法再次启动
@@ -10,8 +10,8 @@ answer:
   en: No. Its snapshot is of a newer epoch than its epoch file, so it refuses to start.
   zh-CN: 不能。它的快照所属的纪元比纪元文件里的更新，所以它拒绝启动。
 source: ZOOKEEPER-1653
-ensemble: { servers: 3, release: 3.4.5 }
-network: { latency: 1ms }
+ensemble: { servers: 3, release: 3.4.5, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

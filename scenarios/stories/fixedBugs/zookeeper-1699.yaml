@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A reconfiguration never ends
   zh-CN: 重配置永不结束

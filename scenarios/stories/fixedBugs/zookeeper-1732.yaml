@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A server cannot join a running ensemble
   zh-CN: 服务器无法加入运行中的集群
@@ -9,7 +9,7 @@ answer:
   en: No. 1 and 3 name the same leader in votes that differ, so 2 counts no quorum and stays LOOKING.
   zh-CN: 不能。1 和 3 指认同一个领导者，选票却不相同，所以 2 数不出法定人数，一直处于 LOOKING。
 source: ZOOKEEPER-1732
-ensemble: { servers: 3, tickTime: 200, initLimit: 5, maxNotificationInterval: 400, release: 3.4.5 }
+ensemble: { servers: 3, tickTime: 200, initLimit: 5, maxNotificationInterval: 400, release: 3.4.5, clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

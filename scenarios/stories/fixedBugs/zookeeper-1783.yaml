@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A joiner keeps its own list of members
   zh-CN: 加入者保留自己的成员列表
@@ -11,8 +11,8 @@ answer:
   en: No. Both lists have version 0, so 6 keeps its own, and has another role than its leader gives it.
   zh-CN: 不会。两份列表的版本都是 0，所以 6 保留自己的那份，它的角色与领导者给它的不一致。
 source: ZOOKEEPER-1783
-ensemble: { servers: [2, 3], spare: [4, 5, 6], reconfigEnabled: true, variants: [ZOOKEEPER-1783] }
-network: { latency: 1ms }
+ensemble: { servers: [2, 3], spare: [4, 5, 6], reconfigEnabled: true, variants: [ZOOKEEPER-1783], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An election ignores the pending configuration
   zh-CN: 选举忽略了待定配置
@@ -9,8 +9,8 @@ answer:
   en: They should not, since the new members have no quorum. But 3 counts only the old members, and is LEADING.
   zh-CN: 本不应该，因为新成员凑不齐法定人数。但 3 只统计旧成员，进入了 LEADING。
 source: ZOOKEEPER-1807
-ensemble: { servers: 3, spare: [5, 6, 7], variants: [ZOOKEEPER-1807] }
-network: { latency: 1ms }
+ensemble: { servers: 3, spare: [5, 6, 7], variants: [ZOOKEEPER-1807], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A server that lists itself as 0.0.0.0 cannot join
   zh-CN: 把自己写成 0.0.0.0 的服务器无法加入

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A joiner misses its own addition
   zh-CN: 加入者错过了自己的加入

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A new voter keeps observing
   zh-CN: 新的投票者仍在观察

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A leader without a log keeps leading
   zh-CN: 写不了日志的领导者仍在领导
@@ -9,8 +9,8 @@ answer:
   en: No. It keeps leading, and the write 1.3 is never committed or answered.
   zh-CN: 不会。它继续领导，写入 1.3 始终没有提交，也没有应答。
 source: ZOOKEEPER-2247
-ensemble: { servers: 1, variants: [ZOOKEEPER-2247] }
-network: { latency: 1ms }
+ensemble: { servers: 1, variants: [ZOOKEEPER-2247], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: An empty log file stops a server
   zh-CN: 空的日志文件使服务器停摆

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A DIFF from disk has a discarded transaction
   zh-CN: 取自磁盘的 DIFF 含有已丢弃的事务
@@ -9,7 +9,7 @@ answer:
   en: A DIFF from its log on disk, which ends before the snapshot. So 1 gets 1.4, which was never committed.
   zh-CN: 取自磁盘日志的 DIFF，而该日志止于快照之前。于是 1 得到了从未提交的 1.4。
 source: ZOOKEEPER-2418
-ensemble: { servers: 3, release: 3.5.9 }
+ensemble: { servers: 3, release: 3.5.9, clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 100us

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Members change although reconfiguration is off
   zh-CN: 重配置已关闭，成员却变了

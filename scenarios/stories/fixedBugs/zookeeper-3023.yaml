@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A follower serves before it has applied the history
   zh-CN: 跟随者尚未应用历史便开始服务
@@ -9,8 +9,8 @@ answer:
   en: No. 1.4 is in its log, but another thread applies it only after UPTODATE.
   zh-CN: 没有。1.4 已在日志里，但要到 UPTODATE 之后才由另一个线程应用。
 source: ZOOKEEPER-3023
-ensemble: { servers: 2, variants: [ZOOKEEPER-3023] }
-network: { latency: 1ms }
+ensemble: { servers: 2, variants: [ZOOKEEPER-3023], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

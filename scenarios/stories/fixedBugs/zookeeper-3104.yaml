@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A transaction is applied twice after a SNAP
   zh-CN: SNAP 之后事务被应用了两次
@@ -11,8 +11,8 @@ answer:
   en: 'Twice: 1.4 is in the snapshot, and is also sent after it.'
   zh-CN: 两次：1.4 既在快照里，又在快照之后被发送。
 source: ZOOKEEPER-3104
-ensemble: { servers: 3, release: 3.4.9 }
-network: { latency: 1ms }
+ensemble: { servers: 3, release: 3.4.9, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

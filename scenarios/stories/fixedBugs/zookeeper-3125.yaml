@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A replayed delete leaves an old pzxid
   zh-CN: 重放的删除留下了旧的 pzxid
@@ -9,8 +9,8 @@ answer:
   en: No. The snapshot already lacks /c, so the replayed delete does not update the pzxid of the parent.
   zh-CN: 不一样。快照里已经没有 /c，所以重放删除时没有更新父节点的 pzxid。
 source: ZOOKEEPER-3125
-ensemble: { servers: [3, 4], observers: [4], snapCount: 2, variants: [ZOOKEEPER-3125] }
-network: { latency: 1ms }
+ensemble: { servers: [3, 4], observers: [4], snapCount: 2, variants: [ZOOKEEPER-3125], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

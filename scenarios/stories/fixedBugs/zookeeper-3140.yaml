@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: With short ticks a new leader gives up
   zh-CN: tickTime 太短时，新领导者会放弃

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A replayed end of a session skips a parent
   zh-CN: 重放会话结束时漏掉了父节点
@@ -9,8 +9,8 @@ answer:
   en: No. The snapshot already lacks /a, so the replay finds nothing to delete, and does not update the parent.
   zh-CN: 不一样。快照里已经没有 /a，所以重放时没有可删除的节点，也就没有更新父节点。
 source: ZOOKEEPER-3145
-ensemble: { servers: 3, snapCount: 2, variants: [ZOOKEEPER-3145] }
-network: { latency: 1ms }
+ensemble: { servers: 3, snapCount: 2, variants: [ZOOKEEPER-3145], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

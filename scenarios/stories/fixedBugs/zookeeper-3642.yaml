@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An interrupted SNAP stays in memory
   zh-CN: 被打断的 SNAP 留在内存里
@@ -9,7 +9,7 @@ answer:
   en: An empty DIFF, because its memory is at 3.3. It accepts its leader although its disk lacks that history.
   zh-CN: 空的 DIFF，因为它的内存已到 3.3。尽管磁盘上没有这段历史，它还是接受了领导者。
 source: ZOOKEEPER-3642
-ensemble: { servers: 3, tickTime: 200, snapCount: 2, variants: [ZOOKEEPER-3642] }
+ensemble: { servers: 3, tickTime: 200, snapCount: 2, variants: [ZOOKEEPER-3642], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The znodes are gone after an upgrade to 3.5.6
   zh-CN: 升级到 3.5.6 之后 znode 全部消失

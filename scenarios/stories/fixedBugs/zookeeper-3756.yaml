@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A silent machine delays the election
   zh-CN: 无响应的机器拖延了选举
@@ -10,7 +10,7 @@ answer:
   en: About 31 s. Each dial to 5 holds up all votes until it times out.
   zh-CN: 大约 31 秒。每次连接 5 都会拖住所有选票，直到超时。
 source: QuorumCnxManager.initiateConnectionAsync gives each dial a thread of its own (ZOOKEEPER-3756)
-ensemble: { servers: 5, release: 3.5.7 }
+ensemble: { servers: 5, release: 3.5.7, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: An added server leads and commits nothing
   zh-CN: 新加入的服务器当选后什么也不提交

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The log writer dies with writes in its queue
   zh-CN: 日志写入线程带着队列中的写入终止

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: The epoch is stored before its history
   zh-CN: 纪元先于历史保存
@@ -11,7 +11,7 @@ answer:
   en: Yes, by its epoch. It then makes 2 truncate 2.1 to 2.3, among them an answered write.
   zh-CN: 能，凭借它的纪元。随后它让 2 截断 2.1 到 2.3，其中包括一次已应答的写入。
 source: ZOOKEEPER-4643, ZOOKEEPER-4785
-ensemble: { servers: 3, tickTime: 200, variants: [ZOOKEEPER-4643] }
+ensemble: { servers: 3, tickTime: 200, variants: [ZOOKEEPER-4643], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 5ms }
 bugs: fixed

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A leader reads the wrong ACK
   zh-CN: 领导者读到了错误的 ACK
@@ -9,8 +9,8 @@ answer:
   en: The ACK of 1.2, while 2 expects the ACK of NEWLEADER. So 2 does not count its only follower.
   zh-CN: 先到的是对 1.2 的确认，而 2 等的是对 NEWLEADER 的确认。于是 2 没有把唯一的跟随者算进去。
 source: ZOOKEEPER-4685
-ensemble: { servers: 2, release: 3.8.0 }
-network: { latency: 1ms }
+ensemble: { servers: 2, release: 3.8.0, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 5ms
 bugs: fixed

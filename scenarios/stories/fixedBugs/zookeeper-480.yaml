@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An elected server waits for its own vote
   zh-CN: 当选的服务器等待自己的选票
@@ -9,8 +9,8 @@ answer:
   en: No. It waits for a vote in which the leader says that it leads, although it is that leader.
   zh-CN: 不会。它在等领导者宣称自己正在领导的那张选票，尽管它自己就是那个领导者。
 source: ZOOKEEPER-480
-ensemble: { servers: 3, variants: [ZOOKEEPER-480] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [ZOOKEEPER-480], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

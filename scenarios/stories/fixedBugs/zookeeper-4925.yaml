@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A leader truncates what it has applied
   zh-CN: 领导者让别人截断自己已应用的事务
@@ -9,8 +9,8 @@ answer:
   en: A TRUNC to 2.3, because the DIFF never entered its committed log. 1 removes 2.4 to 2.6, which were committed.
   zh-CN: 截断到 2.3 的 TRUNC，因为那次 DIFF 从未进入它的已提交日志。1 删除了已提交的 2.4 到 2.6。
 source: ZOOKEEPER-4925
-ensemble: { servers: 3, release: 3.9.3 }
-network: { latency: 1ms }
+ensemble: { servers: 3, release: 3.9.3, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A torn record counts as logged
   zh-CN: 残缺的记录被当作已写入日志
@@ -9,7 +9,7 @@ answer:
   en: 1.4, which it cannot load. So it gets an empty DIFF, and accepts its leader without that transaction.
   zh-CN: 报告 1.4，而这条记录它无法加载。于是它收到空的 DIFF，在缺少该事务的情况下接受了领导者。
 source: ZOOKEEPER-596
-ensemble: { servers: [2, 3], variants: [ZOOKEEPER-596] }
+ensemble: { servers: [2, 3], variants: [ZOOKEEPER-596], clientExpiry: false }
 network: { latency: 100us..10ms, partitions: stall }
 disk: { sync: 100ms }
 bugs: fixed

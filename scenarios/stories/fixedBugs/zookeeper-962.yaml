@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A joining follower misses a proposal
   zh-CN: 正在加入的跟随者漏掉了提案
@@ -9,8 +9,8 @@ answer:
   en: 'Not at first: it gets the COMMIT of 2.2 without the proposal, and must leave and synchronise again.'
   zh-CN: 起初不能：它收到 2.2 的 COMMIT，却没有收到提案，只好离开并重新同步。
 source: ZOOKEEPER-962
-ensemble: { servers: 3, variants: [ZOOKEEPER-962] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [ZOOKEEPER-962], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 steps:
   - { at: 0s, start: all }

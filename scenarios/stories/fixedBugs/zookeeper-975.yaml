@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An election ends before the votes agree
   zh-CN: 选票尚未一致，选举便已结束
@@ -10,8 +10,8 @@ answer:
     As soon as it has a vote from each voter, although the votes differ. It is LEADING without the votes of a quorum.
   zh-CN: 一收齐每个投票者的选票就决定，尽管选票并不一致。它没有得到法定人数的选票就进入了 LEADING。
 source: ZOOKEEPER-975
-ensemble: { servers: 2, variants: [ZOOKEEPER-975] }
-network: { latency: 1ms }
+ensemble: { servers: 2, variants: [ZOOKEEPER-975], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

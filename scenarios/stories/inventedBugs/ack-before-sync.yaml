@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: If an ACK did not wait for the disk
   zh-CN: 如果 ACK 不等待磁盘
@@ -9,8 +9,8 @@ answer:
   en: 'Nothing about disks: 1.1 is committed before it is synced, and a power failure at that moment would lose it.'
   zh-CN: 对磁盘没有任何保证：1.1 还没有同步到磁盘就被提交，此刻断电就会丢失它。
 source: DSN 2011, Phase 3; SyncRequestProcessor
-ensemble: { servers: 1, variants: [ack-before-sync] }
-network: { latency: 1ms }
+ensemble: { servers: 1, variants: [ack-before-sync], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: 1 }

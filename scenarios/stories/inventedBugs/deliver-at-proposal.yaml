@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: If followers applied proposals at once
   zh-CN: 如果跟随者立即应用提案
@@ -10,8 +10,8 @@ answer:
   en: No. The sequence that 3 applies has a gap, so it differs from that of 1.
   zh-CN: 不同。3 应用的序列里有缺口，所以与 1 的不一样。
 source: DSN 2011, Phase 3; Follower.processPacket
-ensemble: { servers: 3, variants: [deliver-at-proposal] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [deliver-at-proposal], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 steps:
   - { at: 0s, start: all }

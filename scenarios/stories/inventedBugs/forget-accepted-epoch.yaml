@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: If the accepted epoch were not stored
   zh-CN: 如果不保存已接受的纪元
@@ -9,7 +9,8 @@ answer:
   en: No. Its accepted epoch is 0 again, so it could promise epoch 1 to a second leader.
   zh-CN: 不记得。它已接受的纪元又变回 0，所以可能把纪元 1 再承诺给另一个领导者。
 source: DSN 2011, Phase 1; Learner.registerWithLeader
-ensemble: { servers: 3, variants: [forget-accepted-epoch] }
+ensemble: { servers: 3, variants: [forget-accepted-epoch], clientExpiry: false }
+network: { partitions: stall }
 bugs: fixed
 steps:
   - { at: 0s, start: all }

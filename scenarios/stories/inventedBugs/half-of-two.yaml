@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: If one of two were a quorum
   zh-CN: 如果两台中的一台就算法定人数
@@ -9,8 +9,8 @@ answer:
   en: Yes, with only its own vote. The other server could do the same.
   zh-CN: 会，只凭它自己的一票。另一台服务器同样可以这样做。
 source: QuorumMaj.containsQuorum
-ensemble: { servers: 2, variants: [half-is-a-quorum] }
-network: { latency: 1ms }
+ensemble: { servers: 2, variants: [half-is-a-quorum], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: 1 }

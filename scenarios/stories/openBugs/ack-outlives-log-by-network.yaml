@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: An answered write is lost with healthy disks
   zh-CN: 磁盘完好，已应答的写入却丢失

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A configuration is active before its commit
   zh-CN: 配置尚未提交便已生效
@@ -9,7 +9,7 @@ answer:
   en: At UPTODATE, before leader 5 has committed it. Here the commit follows, but nothing guarantees that.
   zh-CN: 在 UPTODATE 时，而此时领导者 5 还没有提交它。这次提交随后到来了，但这并没有保证。
 source: Learner.syncWithLeader
-ensemble: { servers: [2, 4, 5], spare: [6], variants: [activated-before-commit] }
+ensemble: { servers: [2, 4, 5], spare: [6], variants: [activated-before-commit], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 bugs: fixed

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A replay loses a child
   zh-CN: 重放丢失了子节点

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A restarted server counts a removed voter
   zh-CN: 重启的服务器仍把已移除的投票者算在内

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A configuration is not written
   zh-CN: 配置没有写入磁盘
@@ -12,8 +12,8 @@ answer:
     The old one, although it had activated 1.2: it continued after the error. It learns of 1.2 again from a vote of 3.
   zh-CN: 旧配置，尽管它已经启用过 1.2：出错之后它照常继续。它从 3 的选票中才再次得知 1.2。
 source: QuorumPeer.setQuorumVerifier
-ensemble: { servers: [1, 3], variants: [config-write-may-fail] }
-network: { latency: 1ms }
+ensemble: { servers: [1, 3], variants: [config-write-may-fail], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Five servers give one epoch to two leaders
   zh-CN: 五台服务器把同一个纪元给了两个领导者

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Old and new members choose the same epoch
   zh-CN: 新旧成员选定同一个纪元

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A full disk leaves a gap in the log
   zh-CN: 磁盘写满在日志中留下缺口

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A joiner with a longer log blocks the election
   zh-CN: 日志更长的加入者阻碍选举

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A joiner in a later round is ignored
   zh-CN: 轮次更晚的加入者被忽略
@@ -11,8 +11,8 @@ answer:
     votes of the earlier round.
   zh-CN: 不能。4 的消息不含候选者，1 便忽略它们，因而始终不知道更晚的轮次。4 则忽略较早轮次的选票。
 source: FastLeaderElection.lookForLeader
-ensemble: { servers: 1, tickTime: 200, maxNotificationInterval: 400, spare: [3, 4], variants: [joiner-round-ignored] }
-network: { latency: 1ms }
+ensemble: { servers: 1, tickTime: 200, maxNotificationInterval: 400, spare: [3, 4], variants: [joiner-round-ignored], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 bugs: fixed
 steps:

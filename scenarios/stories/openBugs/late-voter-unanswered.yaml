@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A late voter gets no answer
   zh-CN: 迟到的投票者得不到应答
@@ -17,6 +17,7 @@ ensemble:
   maxNotificationInterval: 400
   spare: [3, 4]
   variants: [late-voter-unanswered]
+  clientExpiry: false
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

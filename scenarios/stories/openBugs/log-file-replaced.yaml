@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A transaction survives a TRUNC and is applied twice
   zh-CN: 事务躲过 TRUNC，被应用了两次

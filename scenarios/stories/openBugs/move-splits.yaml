@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A move to new servers ends with two leaders
   zh-CN: 迁移到新服务器后出现两位领导者

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A promoted observer loses a committed change
   zh-CN: 被提升的观察者丢失已提交的变更

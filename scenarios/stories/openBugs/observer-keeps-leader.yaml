@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The promotion of an observer never ends
   zh-CN: 观察者的提升永不结束

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A write waits for removed servers
   zh-CN: 写入等待已被移除的服务器

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A server cannot join a healthy leader
   zh-CN: 服务器无法加入正常的领导者
@@ -13,7 +13,7 @@ answer:
     It stays LOOKING.
   zh-CN: 不会。它要等到待定配置的法定人数也跟随 3，尽管那次变更从未提交。它一直处于 LOOKING。
 source: FastLeaderElection.getVoteTracker
-ensemble: { servers: [2, 3, 4], spare: [5, 6], variants: [pending-blocks-joining] }
+ensemble: { servers: [2, 3, 4], spare: [5, 6], variants: [pending-blocks-joining], clientExpiry: false, clientWaits: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

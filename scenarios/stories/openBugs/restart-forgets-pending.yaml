@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Two restarts, two leaders
   zh-CN: 两次重启，两个领导者

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: An old write overwrites a newer one
   zh-CN: 旧的写入覆盖了较新的写入

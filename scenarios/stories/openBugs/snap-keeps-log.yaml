@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A discarded transaction comes back
   zh-CN: 被丢弃的事务重新出现

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: An old vote returns in each election
   zh-CN: 旧选票在每次选举中重现
@@ -20,6 +20,7 @@ ensemble:
   maxNotificationInterval: 400
   spare: [5, 6]
   variants: [stale-vote-for-joiner]
+  clientExpiry: false
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed

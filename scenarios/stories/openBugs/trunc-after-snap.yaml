@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A server cannot cut what a snapshot has brought
   zh-CN: 服务器无法截断快照带来的事务

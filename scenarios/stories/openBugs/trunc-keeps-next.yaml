@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: TRUNC leaves a transaction behind
   zh-CN: TRUNC 留下了一个事务

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A vote for a removed server
   zh-CN: 投给已移除服务器的选票

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A snapshot brings back a truncated transaction
   zh-CN: 快照带回了被截断的事务

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A DIFF from disk skips a gap
   zh-CN: 取自磁盘的 DIFF 跳过了缺口

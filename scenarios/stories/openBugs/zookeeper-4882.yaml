@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 3
 title:
   en: A server acknowledges what its disk lacks
   zh-CN: 服务器确认了磁盘上没有的事务
@@ -11,8 +11,8 @@ answer:
   en: Only in memory. It reports 1.2, gets an empty DIFF and accepts its leader, although 1.2 is not on its disk.
   zh-CN: 只在内存里。它报告自己到了 1.2，收到空的 DIFF 并接受了领导者，而 1.2 并不在它的磁盘上。
 source: ZOOKEEPER-4882
-ensemble: { servers: 3, variants: [ZOOKEEPER-4882] }
-network: { latency: 1ms }
+ensemble: { servers: 3, variants: [ZOOKEEPER-4882], clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: fixed
 steps:

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A server runs alone by mistake
   zh-CN: 服务器误以单台运行

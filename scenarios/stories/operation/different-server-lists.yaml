@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Servers with different lists
   zh-CN: 服务器列表不一致

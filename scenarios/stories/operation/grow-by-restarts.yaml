@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: 'From three to five by restarts: a write is lost'
   zh-CN: 靠重启从三台扩到五台：写入丢失

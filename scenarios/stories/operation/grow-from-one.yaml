@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Empty new servers outvote the old one
   zh-CN: 空的新服务器以多数压过旧服务器

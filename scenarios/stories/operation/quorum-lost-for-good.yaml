@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The quorum is lost for good
   zh-CN: 法定人数永久丢失

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A server is replaced without reconfig
   zh-CN: 不用 reconfig 替换服务器

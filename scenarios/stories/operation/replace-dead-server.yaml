@@ -1,5 +1,5 @@
 # One change adds the new server and removes the dead one, so there are never four voters.
-zablab: 2
+zablab: 3
 title:
   en: A dead server is replaced
   zh-CN: 替换一台已损坏的服务器

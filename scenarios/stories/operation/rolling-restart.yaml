@@ -1,5 +1,5 @@
 # Followers first, the leader last: one server is away at a time, and there is one election only.
-zablab: 1
+zablab: 3
 title:
   en: A rolling restart
   zh-CN: 滚动重启
@@ -12,7 +12,8 @@ answer:
     write is answered.
   zh-CN: 先重启跟随者，最后重启领导者，这样只需一次选举。客户端只感到短暂的等待，每次写入都得到应答。
 source: QuorumPeer.start, LearnerHandler.syncFollower
-ensemble: { servers: 3, tickTime: 500 }
+ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { path: /a, value: '1', through: 3 } }

@@ -1,5 +1,5 @@
 # Old and new servers work side by side: what each does at NEWLEADER differs, what they say to each other does not.
-zablab: 1
+zablab: 3
 title:
   en: A rolling upgrade
   zh-CN: 滚动升级
@@ -14,7 +14,8 @@ answer:
     the leader is restarted last.
   zh-CN: 能：升级期间 3.8.0 与 3.9.5 可以一起工作。每次写入都得到应答，只在最后重启领导者时有一次选举。
 source: Learner.syncWithLeader of 3.8.0 and 3.9.5; ZOOKEEPER-4785, 4394
-ensemble: { servers: 3, tickTime: 500, release: 3.8.0 }
+ensemble: { servers: 3, tickTime: 500, release: 3.8.0, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { path: /a, value: '1', through: 3 } }

@@ -1,5 +1,5 @@
 # What a Kubernetes operator does when a StatefulSet shrinks and grows again, and keeps its volumes.
-zablab: 2
+zablab: 3
 title:
   en: Kubernetes scales down and up again
   zh-CN: Kubernetes 缩容后再扩容

@@ -1,5 +1,5 @@
 # The joiners copy the history before they get a vote, so the change needs no election.
-zablab: 2
+zablab: 3
 title:
   en: From three servers to five
   zh-CN: 从三台扩到五台

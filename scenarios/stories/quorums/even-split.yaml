@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A partition into equal halves
   zh-CN: 分区成相等的两半

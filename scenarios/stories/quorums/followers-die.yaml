@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The followers die, one after the other
   zh-CN: 跟随者相继宕机

@@ -1,5 +1,5 @@
 # A fourth server costs a vote more and carries nothing: three of four are needed, as three of five.
-zablab: 1
+zablab: 3
 title:
   en: Is four safer than three?
   zh-CN: 四台比三台更安全吗？
@@ -10,7 +10,8 @@ answer:
   en: 'Only one, as with three servers: more than half of four is three. A fourth server adds cost, not safety.'
   zh-CN: 只能坏一台，与三台时一样：四台的过半数是三台。第四台增加的是成本，不是安全。
 source: 'QuorumMaj.containsQuorum: more than half'
-ensemble: { servers: 4, tickTime: 500 }
+ensemble: { servers: 4, tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 700ms, write: { path: /four-of-four, value: '0', through: 1 } }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Hierarchical quorums
   zh-CN: 分层法定人数

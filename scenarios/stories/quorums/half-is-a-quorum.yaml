@@ -1,5 +1,5 @@
 # What "more than half" is for: any two majorities share a server, any two halves need not.
-zablab: 1
+zablab: 3
 title:
   en: If half were a quorum
   zh-CN: 如果一半就算法定人数
@@ -13,7 +13,7 @@ answer:
     more than half: two majorities always share a server.
   zh-CN: 两侧各选出一个领导者，2 和 4，各自都能确认对方看不到的写入。所以法定人数必须过半：任意两个多数必有共同的服务器。
 source: 'QuorumMaj.containsQuorum: more than half'
-ensemble: { servers: 4, variants: [half-is-a-quorum] }
+ensemble: { servers: 4, variants: [half-is-a-quorum], clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, partition: [[1, 2], [3, 4]] }

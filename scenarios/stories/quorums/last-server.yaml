@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The last server does not carry on
   zh-CN: 最后一台服务器不会独自继续

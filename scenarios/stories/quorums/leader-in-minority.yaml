@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The clients of the majority lose their connections, too
   zh-CN: 多数派一侧的客户端也会断开

@@ -1,6 +1,6 @@
 # Two of three freeze. The third cannot know whether they live, and after a while it must act as if they did without
 # it.
-zablab: 1
+zablab: 3
 title:
   en: The leader loses its majority
   zh-CN: 领导者失去多数
@@ -13,7 +13,8 @@ answer:
     that time, so /alone is never answered.
   zh-CN: 它大约还领导三秒，直到发现没有多数服务器应答。这期间收到的写入它无法提交，所以 /alone 一直没有得到应答。
 source: 'Leader.lead: the check of each full tick; LearnerHandler, read time-out syncLimit'
-ensemble: { servers: 3, tickTime: 500 }
+ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { path: /kept, value: '1', through: 3 } }

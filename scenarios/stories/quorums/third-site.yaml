@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A third site, and followers that lose each other
   zh-CN: 第三个机房，以及互不相通的跟随者

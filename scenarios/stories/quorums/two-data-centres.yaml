@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Two data centres
   zh-CN: 两个数据中心

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Two servers are worse than one
   zh-CN: 两台服务器不如一台

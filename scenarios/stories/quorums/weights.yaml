@@ -1,6 +1,6 @@
 # Weights decide who counts. A server of weight 0 votes, but no server may vote for it, and its acknowledgements weigh
 # nothing.
-zablab: 1
+zablab: 3
 title:
   en: Votes that weigh nothing
   zh-CN: 没有分量的选票
@@ -15,7 +15,8 @@ answer:
     1 of the 3 votes that count.
   zh-CN: 不会：权重为 0 的服务器不能领导，所以 3 领导。3、4、5 也不构成法定人数，因为 3 份权重中它们总共只有 1 份。
 source: 'QuorumHierarchical.containsQuorum; FastLeaderElection.totalOrderPredicate: weight 0'
-ensemble: { servers: 5, groups: [[1, 2, 3, 4, 5]], weights: { 4: 0, 5: 0 }, tickTime: 500 }
+ensemble: { servers: 5, groups: [[1, 2, 3, 4, 5]], weights: { 4: 0, 5: 0 }, tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, expect: { established: 3 } }

@@ -1,5 +1,5 @@
 # The first lesson: an election, a crash, a split, two writes. Each step waits for what the one before has led to.
-zablab: 1
+zablab: 3
 title:
   en: What a quorum is for
   zh-CN: 法定人数有什么用
@@ -15,7 +15,7 @@ answer:
   zh-CN: 蓝色（blue）：五台中有三台保存了它，三台就是法定人数。红色（red）只有两台保存，所以客户端没有得到应答，网络恢复后红色被删除。
 source: QuorumMaj.containsQuorum; DSN 2011, Phases 1 to 3
 show: { headline: data }
-ensemble: { servers: 5, tickTime: 500 }
+ensemble: { servers: 5, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all, apart: 1s }

@@ -1,7 +1,7 @@
 # How a longer log comes to be worth less: an epoch was begun without it. Were 5 to lead all the same, 1.3 would be
 # committed although epoch 2 has continued without it, and a server that had written in epoch 2 could have a history
 # with 2.1 and without 1.3.
-zablab: 1
+zablab: 3
 title:
   en: A newer epoch beats a longer log
   zh-CN: 较新的纪元胜过较长的日志
@@ -18,7 +18,7 @@ answer:
 source: >-
   DSN 2011, Phase 1: f.a first, then the last zxid; FastLeaderElection.totalOrderPredicate; QuorumPeer.getCurrentEpoch
   (ZOOKEEPER-335)
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

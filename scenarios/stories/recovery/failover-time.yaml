@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: How long a failover takes
   zh-CN: 故障转移需要多久

@@ -1,6 +1,6 @@
 # 5 led epoch 3 and is gone. The others notice one after the other, and 2 has been through one more round than the
 # rest.
-zablab: 1
+zablab: 3
 title:
   en: 'Recovery: the round first, then zxid, then id'
   zh-CN: 恢复：先比轮次，再比 zxid，最后比编号
@@ -23,6 +23,8 @@ ensemble:
     - { id: 3, zxid: '3.8', logicalClock: 4 }
     - { id: 4, zxid: '3.6', logicalClock: 0 }
     - { id: 5, zxid: '3.9', logicalClock: 4 }
+  clientExpiry: false
+network: { partitions: stall }
 steps:
   - { at: 0s, start: 2 }
   - { at: 10ms, start: 1 }

@@ -1,6 +1,6 @@
 # 2 led epoch 3 and logged 3.9, which no other server has. 1, 4 and 5 advanced to epoch 4 without it; 4 and 5 are
 # still down.
-zablab: 1
+zablab: 3
 title:
   en: 'Recovery: the newest epoch leads'
   zh-CN: 恢复：纪元最新者领导
@@ -20,6 +20,8 @@ ensemble:
     - { id: 3, zxid: '3.8', currentEpoch: 3 }
     - { id: 4, zxid: '3.8', currentEpoch: 4 }
     - { id: 5, zxid: '3.8', currentEpoch: 4 }
+  clientExpiry: false
+network: { partitions: stall }
 steps:
   - { at: 0s, start: [1, 2, 3] }
   - { at: 2s, write: { path: /next, value: go on, through: leader } }

@@ -1,5 +1,5 @@
 # The longest log leads: 3.9 was committed, and of those that come back only 1 has it.
-zablab: 1
+zablab: 3
 title:
   en: 'Recovery: the longest log leads'
   zh-CN: 恢复：日志最长者领导
@@ -21,6 +21,8 @@ ensemble:
     - { id: 3, zxid: '3.8' }
     - { id: 4, zxid: '3.9' }
     - { id: 5, zxid: '3.9' }
+  clientExpiry: false
+network: { partitions: stall }
 steps:
   - { at: 0s, start: [1, 2, 3] }
   - { at: 2s, write: { path: /next, value: go on, through: leader } }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A client has seen more than the server
   zh-CN: 客户端见过的比服务器更新

@@ -1,5 +1,5 @@
 # The leader looks once a minute. A container that never had a child stays.
-zablab: 1
+zablab: 3
 title:
   en: Znodes that clean up after themselves
   zh-CN: 自行清理的 znode
@@ -10,7 +10,8 @@ answer:
   en: The leader looks for such znodes once a minute and deletes them then. A container that never had a child stays.
   zh-CN: 领导者每分钟查找一次这样的 znode，并在那时删除。从未有过子节点的容器会保留。
 source: ContainerManager.checkContainers
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /jobs, container: true, by: alice, through: 1 } }

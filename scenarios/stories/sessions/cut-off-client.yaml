@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A client is cut off for longer than its session
   zh-CN: 客户端被隔离的时间超过会话超时

@@ -1,5 +1,5 @@
 # A server that is cut off answers the pings of its clients until it gives up its leader, after `syncLimit` ticks.
-zablab: 1
+zablab: 3
 title:
   en: A master that is cut off
   zh-CN: 被隔离的主节点
@@ -14,7 +14,7 @@ answer:
     workers must refuse the commands of an older master.
   zh-CN: 晚了几秒：领导者已结束她的会话，bob 成为主节点，而她的服务器仍在回应她。因此执行者必须拒绝旧主节点的命令。
 source: Learner.syncWithLeader, LearnerHandler.ping, SessionTrackerImpl.run
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,5 +1,5 @@
 # The timeout runs from the last thing that the leader has heard of the session; it expires sessions at full ticks.
-zablab: 1
+zablab: 3
 title:
   en: A client with a lock dies
   zh-CN: 持锁的客户端死亡
@@ -12,7 +12,8 @@ answer:
     ephemeral znodes.
   zh-CN: 锁在客户端死后大约再保留一个会话超时。随后领导者结束会话，会话的临时节点随之删除。
 source: SessionTrackerImpl.run, ExpiryQueue.update, DataTree.killSession
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /lock, ephemeral: true, by: alice, through: 1 } }

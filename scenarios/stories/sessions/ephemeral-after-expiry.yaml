@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: An ephemeral znode is still there after the expiry
   zh-CN: 会话过期之后临时节点仍然存在

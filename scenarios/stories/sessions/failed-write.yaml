@@ -1,5 +1,5 @@
 # The leader proposes an error in the place of the write. So every server agrees on when it failed.
-zablab: 1
+zablab: 3
 title:
   en: A failed write takes a zxid
   zh-CN: 失败的写入也占用 zxid
@@ -12,7 +12,8 @@ answer:
     and the znode does not change.
   zh-CN: 会：领导者把这个错误作为一个事务提出，并占用一个 zxid。这样所有服务器保持在同一个 zxid，而 znode 不变。
 source: PrepRequestProcessor.pRequestHelper
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /config, by: alice, through: 1 } }

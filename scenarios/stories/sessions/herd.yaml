@@ -1,5 +1,5 @@
 # With a thousand clients, each release would cost a thousand events and a thousand requests.
-zablab: 1
+zablab: 3
 title:
   en: The herd
   zh-CN: 惊群
@@ -12,7 +12,8 @@ answer:
     wakes one.
   zh-CN: 四个都被唤醒，只有一个得到锁。如果它们排成队，各自只监视前面的一个，那么每次释放只唤醒一个。
 source: 'ZooKeeper Recipes and Solutions: Locks'
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /lock, ephemeral: true, by: alice, through: 1 } }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Sessions outlive a restart of all servers
   zh-CN: 会话在全部服务器重启后仍然存在

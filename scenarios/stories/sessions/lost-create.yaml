@@ -1,5 +1,5 @@
 # The recipes of zablab put an id into the name, so that a client finds its own znode again.
-zablab: 1
+zablab: 3
 title:
   en: The reply to a create is lost
   zh-CN: 创建请求的回复丢失
@@ -14,7 +14,8 @@ answer:
     that she already had a place.
   zh-CN: 两个：第一次创建已经完成，丢失的只是回复。名称中若带有她自己的标识，她就能发现自己已有位置。
 source: 'ZooKeeper Recipes and Solutions: Recoverable Errors and the GUID'
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /lock, by: bob, through: 3 } }

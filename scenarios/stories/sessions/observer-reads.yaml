@@ -1,5 +1,5 @@
 # Observers apply what the leader has committed (INFORM) and are never asked for an acknowledgement.
-zablab: 1
+zablab: 3
 title:
   en: An observer serves reads
   zh-CN: 观察者提供读取
@@ -10,7 +10,8 @@ answer:
   en: 'Only the writes: the observer passes them on to the leader. It answers reads from its own data.'
   zh-CN: 只有写请求：观察者把它们转交给领导者。读请求由它用自己的数据应答。
 source: ObserverRequestProcessor, Leader.inform
-ensemble: { servers: 4, observers: [4] }
+ensemble: { servers: 4, observers: [4], clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /config, data: '1', by: alice, through: 4 } }

@@ -1,6 +1,6 @@
 # The client cannot know that it has lost its lock while it is paused: whatever it does before it hears so, it does
 # without the lock.
-zablab: 1
+zablab: 3
 title:
   en: A client wakes up without its session
   zh-CN: 客户端醒来时已失去会话
@@ -15,7 +15,8 @@ answer:
     when it connects again, so until then it may wrongly believe that it holds the lock.
   zh-CN: 不再持有：领导者收不到它的消息，便结束了会话，锁现在属于 bob。客户端重新连接时才得知这一点，在那之前它会误以为自己仍持有锁。
 source: ClientCnxn.SendThread.run, ZooKeeperServer.reopenSession
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /lock, ephemeral: true, by: alice, through: 1 } }

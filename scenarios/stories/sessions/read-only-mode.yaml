@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Read-only mode
   zh-CN: 只读模式

@@ -1,6 +1,6 @@
 # The new server asks the leader whether the session is open (REVALIDATE). From then on it is this server's: what
 # still comes from the old one is refused.
-zablab: 1
+zablab: 3
 title:
   en: A session moves to another server
   zh-CN: 会话转移到另一台服务器
@@ -13,7 +13,8 @@ answer:
     not delete the lock; only the end of the session does.
   zh-CN: 三者都保留：客户端连接到服务器 2，继续同一个会话。连接断开不会删除锁，会话结束才会。
 source: Learner.validateSession, Leader.revalidateSession, ClientCnxn.SendThread.primeConnection
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /lock, ephemeral: true, by: alice, through: 1 } }

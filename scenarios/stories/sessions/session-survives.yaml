@@ -1,5 +1,5 @@
 # Sessions are part of the data tree, so every new leader knows them. It gives each its whole timeout again.
-zablab: 1
+zablab: 3
 title:
   en: A session survives its leader
   zh-CN: 会话在领导者崩溃后继续
@@ -12,7 +12,8 @@ answer:
     lock is still there.
   zh-CN: 新的领导者：所有服务器都知道这个会话，每位新领导者都让它的超时重新开始计算。所以锁仍然在。
 source: LeaderZooKeeperServer.createSessionTracker, SessionTrackerImpl
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /lock, ephemeral: true, by: alice, through: 1 } }

@@ -1,6 +1,6 @@
 # sync asks no quorum. The followers see their connections to the leader break, and elect at once. The leader counts
 # its followers only once a tick, and serves until then.
-zablab: 2
+zablab: 3
 title:
   en: A stale read after sync
   zh-CN: sync 之后仍读到过时的数据

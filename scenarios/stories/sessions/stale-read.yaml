@@ -1,6 +1,6 @@
 # A read is answered from the server's own tree. sync goes to the leader and back on the same connection as the
 # commits, so it arrives after them.
-zablab: 1
+zablab: 3
 title:
   en: A stale read, and sync
   zh-CN: 过时的读取与 sync
@@ -14,7 +14,8 @@ answer:
   zh-CN: 先调用 sync，再读取：服务器用自己的数据应答，而 sync 会等到它赶上自己的领导者。例外是领导者已被取代却还不知道：见 stale-after-sync。
 source: FollowerZooKeeperServer.sync, Leader.processSync
 show: { headline: data }
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /config, data: old, by: alice, through: 2 } }

@@ -1,6 +1,6 @@
 # alice's process has two sessions: one for the lock, and a longer one with which it writes the report, as it would to
 # any other store.
-zablab: 1
+zablab: 3
 title:
   en: Two clients believe that they have the lock
   zh-CN: 两个客户端都以为自己持有锁
@@ -15,7 +15,8 @@ answer:
     the znode of her lock exists, and fails.
   zh-CN: 她的第一次写入无法阻止，bob 写的内容丢失了。她的第二次写入在同一事务中检查自己的锁 znode 是否存在，于是失败。
 source: 'ZooKeeper Recipes and Solutions: Locks; PrepRequestProcessor.pRequest2Txn (check)'
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /report, data: empty, by: bob, through: 2 } }

@@ -1,6 +1,6 @@
 # On the new connection the client says which zxid it has seen, and the server compares. It cannot see what was there
 # in between.
-zablab: 1
+zablab: 3
 title:
   en: What a watch can miss
   zh-CN: 监视可能错过什么
@@ -14,7 +14,8 @@ answer:
     the last read, not everything that happened in between.
   zh-CN: 它只得知数据有变化，不知道曾被删除。监视说明的是与上次读取相比有所不同，而不是其间发生的一切。
 source: DataTree.setWatches
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /config, data: '1', by: alice, through: 3 } }

@@ -1,6 +1,6 @@
 # A one-shot watch says that something has changed since the last look, and no more: the client reads again, and sets
 # the next watch with that.
-zablab: 1
+zablab: 3
 title:
   en: A watch fires once
   zh-CN: 监视只触发一次
@@ -13,7 +13,8 @@ answer:
     because her watch is persistent.
   zh-CN: bob 收到一个：第一次变化就用掉了他的监视，他必须重新设置。carol 两个都收到，因为她的监视是持久的。
 source: WatchManager.triggerWatch, DataTree.setData
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, create: { path: /config, data: '1', by: alice, through: 1 } }

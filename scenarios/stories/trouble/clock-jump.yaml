@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The clock jumps
   zh-CN: 时钟跳变

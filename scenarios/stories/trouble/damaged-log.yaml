@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A corrupt transaction log
   zh-CN: 事务日志损坏

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The network drops established connections
   zh-CN: 网络丢弃已建立的连接

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The epoch files are missing or damaged
   zh-CN: 纪元文件丢失或损坏

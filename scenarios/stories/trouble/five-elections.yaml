@@ -1,5 +1,5 @@
 # Each leader is killed. Each election costs an epoch, none a write that was answered.
-zablab: 1
+zablab: 3
 title:
   en: Five elections in a row
   zh-CN: 连续五次选举
@@ -14,7 +14,8 @@ answer:
     leaders.
   zh-CN: 每次选举都让客户端有一小段时间无法写入。每一次得到应答的写入，在五任领导者之后都还在。
 source: Leader.getEpochToPropose; DSN 2011, Phases 1 to 3
-ensemble: { servers: 5, tickTime: 500 }
+ensemble: { servers: 5, tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { after: 1st leaderEstablished, wait: 300ms, write: { path: /1, value: '1', through: 1 } }
   - { after: 1st leaderEstablished, wait: 1s, kill: leader }

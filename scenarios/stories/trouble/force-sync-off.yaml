@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: Without forceSync
   zh-CN: 关闭 forceSync

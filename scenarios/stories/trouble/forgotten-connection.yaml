@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A firewall forgets an idle election connection
   zh-CN: 防火墙遗忘了空闲的选举连接

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: The disk of the leader is full
   zh-CN: 领导者的磁盘写满

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A gap in the transaction log
   zh-CN: 事务日志中有缺口

@@ -1,5 +1,5 @@
 # The main thread of a follower waits in a write to its leader. Only that thread could notice the loss of the leader.
-zablab: 2
+zablab: 3
 title:
   en: A follower hangs, and believes that it follows
   zh-CN: 跟随者卡住，却自认为仍在跟随

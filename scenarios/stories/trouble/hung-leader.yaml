@@ -1,5 +1,5 @@
 # One thread of the leader waits, as for the lock in ZOOKEEPER-2201. Another thread sends the pings.
-zablab: 2
+zablab: 3
 title:
   en: The leader hangs, but still pings
   zh-CN: 领导者卡住，但仍在发送心跳

@@ -1,5 +1,5 @@
 # A server comes back with an empty disk. It gets everything; but until then it has forgotten every promise it made.
-zablab: 1
+zablab: 3
 title:
   en: A disk is lost
   zh-CN: 丢了一块磁盘
@@ -14,7 +14,8 @@ answer:
     (SNAP).
   zh-CN: 3 已经在领导，而新启动的服务器会跟随正常工作的领导者。3 把全部数据作为快照发给 1（SNAP）。
 source: FileTxnSnapLog.restore; LearnerHandler.syncFollower; ZOOKEEPER-261
-ensemble: { servers: 3, tickTime: 500 }
+ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { path: /x, value: '1', through: 1 } }

@@ -1,5 +1,5 @@
 # The volume of the log is gone, and the snapshot is old. The server cannot tell that it lacks anything.
-zablab: 2
+zablab: 3
 title:
   en: The transaction log is lost
   zh-CN: 事务日志丢失

@@ -1,5 +1,5 @@
 # The snapshots are gone, and the log is there. Since 3.5.3 the server does not trust that.
-zablab: 2
+zablab: 3
 title:
   en: The snapshots are lost
   zh-CN: 快照丢失

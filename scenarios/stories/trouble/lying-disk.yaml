@@ -1,5 +1,5 @@
 # Each server syncs before it acknowledges, but the disks only say that they have.
-zablab: 2
+zablab: 3
 title:
   en: The disks lie about fsync
   zh-CN: 磁盘谎报 fsync

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: One server is restored from a backup
   zh-CN: 单台服务器从备份恢复

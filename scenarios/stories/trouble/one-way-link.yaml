@@ -1,5 +1,5 @@
 # 1 can speak to the leader and not hear it. It leaves, finds all others following 3, and may not join on hearsay.
-zablab: 1
+zablab: 3
 title:
   en: A link that works one way
   zh-CN: 单向不通的链路
@@ -14,7 +14,7 @@ answer:
     that 3 leads.
   zh-CN: 1 不影响其他服务器：3 与 2 一起继续领导。在链路恢复之前，1 回不来：它必须听到 3 亲自说自己是领导者。
 source: 'FastLeaderElection.checkLeader: the leader itself must have said so'
-ensemble: { servers: 3, tickTime: 500 }
+ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

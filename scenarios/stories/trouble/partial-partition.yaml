@@ -1,6 +1,6 @@
 # Five servers in a chain, 1-2-3-4-5: each reaches only its neighbours. A server passes on the best vote that it has
 # heard of, whether or not it reaches that candidate.
-zablab: 2
+zablab: 3
 title:
   en: A partial partition prevents an election
   zh-CN: 部分网络分区使选举无法完成

@@ -1,5 +1,5 @@
 # A leader that sleeps does not know it. Its followers wait, leave, and elect another; it wakes up and still believes.
-zablab: 1
+zablab: 3
 title:
   en: The leader falls asleep
   zh-CN: 领导者睡着了
@@ -14,7 +14,8 @@ answer:
     out, it follows 2.
   zh-CN: 都不能：3 仍以为自己在领导，但没有法定人数跟随它，所以它无法提交写入。发现之后，它就跟随 2。
 source: 'Learner, read time-out syncLimit; Leader.lead; zab: a stale leader commits nothing'
-ensemble: { servers: 3, tickTime: 500 }
+ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { path: /a, value: '1', through: 1 } }

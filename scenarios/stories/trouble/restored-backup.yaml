@@ -1,5 +1,5 @@
 # All servers go back to a backup. It has the sessions of that time, and their ephemeral znodes.
-zablab: 2
+zablab: 3
 title:
   en: A backup is restored
   zh-CN: 从备份恢复

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A slow fsync
   zh-CN: fsync 很慢

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A wiped server votes
   zh-CN: 被清空的服务器参与投票

@@ -1,5 +1,5 @@
 # The counterpart of leader-crash-before-quorum: one disk more, and the write must survive.
-zablab: 1
+zablab: 3
 title:
   en: The leader crashes after a quorum has the write
   zh-CN: 法定人数已记下写入，领导者崩溃
@@ -15,7 +15,7 @@ answer:
   zh-CN: 它保留下来：1 的磁盘上有它，而较长的日志使 1 成为下一任领导者。客户端没有得到应答，写入却已经完成。
 source: 'DSN 2011, Phases 1 and 2: the initial history; Leader.tryToCommit; FastLeaderElection.totalOrderPredicate'
 show: { headline: data }
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,6 +1,6 @@
 # The counterpart of leader-crash-after-quorum. Had one PROPOSAL arrived, the write might survive: both would be
 # right.
-zablab: 1
+zablab: 3
 title:
   en: The leader crashes before a quorum has the write
   zh-CN: 法定人数尚未记下写入，领导者便崩溃
@@ -16,7 +16,7 @@ answer:
   zh-CN: 是的。三块磁盘中只有一块有这次写入，没有客户端被告知成功，其余服务器可以不带它继续。
 source: 'DSN 2011, Phase 1: the initial history of an epoch; Leader.tryToCommit, SyncRequestProcessor.flush'
 show: { headline: data }
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: An uncommitted write on a minority survives
   zh-CN: 只在少数服务器上的未提交写入得以保留

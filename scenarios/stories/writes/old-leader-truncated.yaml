@@ -1,5 +1,5 @@
 # The counterpart of old-leader-snapshot: the new leader has not written yet.
-zablab: 1
+zablab: 3
 title:
   en: The old leader comes back and is truncated
   zh-CN: 旧领导者归来，日志被截断
@@ -14,7 +14,7 @@ answer:
 source: >-
   DSN 2011, Phase 2; LearnerHandler.syncFollower: peerLastZxid above maxCommittedLog; Learner.syncWithLeader: TRUNC
   (ZOOKEEPER-1156)
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:
   - { at: 0s, start: all }

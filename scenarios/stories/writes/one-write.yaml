@@ -1,5 +1,5 @@
 # Two round trips between the follower and its leader: REQUEST and PROPOSAL, ACK and COMMIT.
-zablab: 1
+zablab: 3
 title:
   en: One write
   zh-CN: 一次写入
@@ -15,7 +15,8 @@ source: >-
   DSN 2011, Phase 3; FollowerRequestProcessor, Leader.propose, SyncRequestProcessor, Leader.processAck,
   Leader.tryToCommit, Follower.processPacket
 show: { headline: data }
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   # 1.1 is the client's session.

@@ -1,5 +1,5 @@
 # What was sent was sent: a socket outlives the process at its other end.
-zablab: 1
+zablab: 3
 title:
   en: Proposals survive in a socket
   zh-CN: 提案在套接字中幸存
@@ -16,7 +16,8 @@ answer:
 source: >-
   Follower.processPacket, LearnerZooKeeperServer.shutdown, ZKDatabase.fastForwardDataBase (ZOOKEEPER-2845,
   ZOOKEEPER-4712)
-ensemble: { servers: 3 }
+ensemble: { servers: 3, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 2s, write: { path: /first, value: '1', through: 3, session: kept } }

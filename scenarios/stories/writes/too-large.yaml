@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 title:
   en: A write exceeds jute.maxbuffer
   zh-CN: 写入超过 jute.maxbuffer

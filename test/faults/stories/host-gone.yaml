@@ -1,8 +1,9 @@
-zablab: 1
+zablab: 3
 title: A host that is gone, and a process that is gone
 asks: The leader's host loses power. How long do its followers wait, compared with a leader whose process dies?
 source: A dead process leaves a host that answers with a reset; a dead host answers nothing until syncLimit ticks have passed
-ensemble: { servers: 5 }
+ensemble: { servers: 5, clientExpiry: false }
+network: { partitions: stall }
 steps:
   - { at: 0s, start: all }
   - { at: 10s, kill: 5 }

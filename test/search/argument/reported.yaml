@@ -1,8 +1,9 @@
 # Server 1 logs a transaction after it has lost its leader, and does not report it to the next one.
-zablab: 1
+zablab: 3
 ensemble: { servers: 3, counterMax: 2, variants: [ ZOOKEEPER-4712 ],
-  clients: 4 }
-network: { latency: 1ms }
+  clients: 4,
+  clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

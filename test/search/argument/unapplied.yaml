@@ -1,8 +1,9 @@
 # Server 3 leads with the last zxid that it has applied, although its log has more.
-zablab: 1
+zablab: 3
 ensemble: { servers: 3, release: 3.8.0, variants: [ log-writer-first ],
-  clients: 4 }
-network: { latency: 1ms }
+  clients: 4,
+  clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 100us
 bugs: fixed

@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: dead-log-writer
-ensemble: { servers: 2, release: 3.8.0 }
-network: { latency: 1ms }
+ensemble: { servers: 2, release: 3.8.0, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: logged-and-not-counted
-ensemble: { servers: [{ id: 1, log: "1.1" }, { id: 2, log: "1.1" }, { id: 3, log: "1.1-1.2" }], release: 3.8.5 }
-network: { latency: 1ms }
+ensemble: { servers: [{ id: 1, log: "1.1" }, { id: 2, log: "1.1" }, { id: 3, log: "1.1-1.2" }], release: 3.8.5, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [2, 3] }

@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: refused-for-a-second
-ensemble: { servers: 2, tickTime: 100, maxNotificationInterval: 400, counterMax: 1, release: 3.5.9 }
-network: { latency: 1ms }
+ensemble: { servers: 2, tickTime: 100, maxNotificationInterval: 400, counterMax: 1, release: 3.5.9, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

@@ -1,8 +1,8 @@
-zablab: 1
+zablab: 3
 name: snap-over-a-longer-log
 bugs: fixed # snap-keeps-log does the same in later releases.
-ensemble: { servers: 3, release: 3.4.5 }
-network: { latency: 1ms }
+ensemble: { servers: 3, release: 3.4.5, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 1ms
 steps:

@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: zookeeper-2959
-ensemble: { servers: 4, observers: [ 4 ], tickTime: 200, release: 3.4.9 }
-network: { latency: 1ms }
+ensemble: { servers: 4, observers: [ 4 ], tickTime: 200, release: 3.4.9, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: zookeeper-3642
-ensemble: { servers: 3, tickTime: 200, release: 3.5.9 }
-network: { latency: 1ms }
+ensemble: { servers: 3, tickTime: 200, release: 3.5.9, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, restart: [ 1, 3 ] }

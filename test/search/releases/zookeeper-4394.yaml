@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: zookeeper-4394
-ensemble: { servers: 3, release: 3.8.5 }
-network: { latency: 1ms }
+ensemble: { servers: 3, release: 3.8.5, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: all }

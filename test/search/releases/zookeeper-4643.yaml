@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: zookeeper-4643
-ensemble: { servers: 3, tickTime: 200, release: 3.8.0 }
-network: { latency: 1ms }
+ensemble: { servers: 3, tickTime: 200, release: 3.8.0, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 steps:
   - { at: 0s, start: all }

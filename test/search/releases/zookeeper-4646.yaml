@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: zookeeper-4646
-ensemble: { servers: [{ id: 1, log: "1.1" }, { id: 2, log: "1.1" }, { id: 3, log: "1.1-1.2" }], release: 3.8.0 }
-network: { latency: 1ms }
+ensemble: { servers: [{ id: 1, log: "1.1" }, { id: 2, log: "1.1" }, { id: 3, log: "1.1-1.2" }], release: 3.8.0, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, slowDisk: 2, latency: 300ms, operations: [sync] }

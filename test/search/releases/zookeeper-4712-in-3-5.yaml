@@ -1,7 +1,7 @@
-zablab: 1
+zablab: 3
 name: zookeeper-4712-in-3-5
-ensemble: { servers: 3, release: 3.5.9 }
-network: { latency: 1ms }
+ensemble: { servers: 3, release: 3.5.9, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 handOver: 1ms
 steps:

@@ -1,7 +1,7 @@
 # A random run that ends earlier once some of its steps are removed.
-zablab: 1
-ensemble: { servers: 3, tickTime: 100, initLimit: 9, syncLimit: 2, cnxTimeout: 500, maxNotificationInterval: 400, release: 3.9.5, variants: [ deliver-at-proposal ], clients: 4 }
-network: { latency: 1ms }
+zablab: 3
+ensemble: { servers: 3, tickTime: 100, initLimit: 9, syncLimit: 2, cnxTimeout: 500, maxNotificationInterval: 400, release: 3.9.5, variants: [ deliver-at-proposal ], clients: 4, clientExpiry: false }
+network: { latency: 1ms, partitions: stall }
 disk: { append: 10us..200us, write: 100us..5ms, save: 1ms..30ms, sync: { bimodal: { fast: 200us..1ms, slow: 20ms..90ms, slowPercent: 5 } } }
 handOver: 1us..500us
 seed: 1/47

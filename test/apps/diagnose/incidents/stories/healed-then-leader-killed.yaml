@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 name: healed-then-leader-killed
 ensemble:
   release: 3.8.0

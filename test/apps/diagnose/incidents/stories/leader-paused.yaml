@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 name: leader-paused
 ensemble:
   release: 3.8.0

@@ -1,4 +1,4 @@
-zablab: 2
+zablab: 3
 name: names-unresolved
 ensemble:
   release: 3.8.0
@@ -6,6 +6,7 @@ ensemble:
   tickTime: 2000
   initLimit: 10
   syncLimit: 5
+  quorumListenOnAllIPs: true
 steps:
   - { at: 0s, loseName: all }
   # Java keeps a failed lookup for 10 s, so it matters that the first came seconds before the first election.

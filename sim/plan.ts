@@ -258,7 +258,7 @@ export class PlanProgress {
    *
    * @param endsUs - When the faults in force are over. Their ends stay.
    */
-  dropWaiting(endsUs: readonly number[] = []): void {
+  dropWaiting(endsUs: readonly number[]): void {
     const { left, seen, dueUs } = this.ownCounts();
     let isWaiting = false;
     for (const [index, { moment, action }] of this.outline.plan.entries()) {

@@ -41,7 +41,7 @@ function played(writes: number, claim?: Claim): Subject {
     },
     { at: `${endMs}ms`, kill: 'leader' },
   ];
-  const story = { zablab: 2, ensemble: { servers: 3 }, steps, until: `${endMs + 1_000}ms` };
+  const story = { zablab: 3, ensemble: { servers: 3 }, steps, until: `${endMs + 1_000}ms` };
   return {
     count: 1,
     prepare: () => () => {

@@ -22,7 +22,7 @@ const ROUNDS = scaled(3);
 const IDS = [1, 2, 3];
 
 /** With the limits of ZooKeeper's sample file, which are zablab's defaults. */
-const story = `zablab: 2
+const story = `zablab: 3
 ensemble: { servers: 3, release: 3.8.0 }
 steps:
   - { at: 0s, start: all }

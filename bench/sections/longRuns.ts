@@ -11,7 +11,7 @@ const WRITES = scaled(1_000);
 
 const storyOf = (steps: readonly object[], seconds: number, settings: object = {}) =>
   resolveScenario({
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: 3, ...settings },
     steps: [{ at: '0s', start: 'all' }, ...steps],
     until: `${seconds}s`,

@@ -92,10 +92,10 @@ const eventsOn = async (page: Page): Promise<number> =>
 
 /** Three clients that wait for nothing, on links that take their time. */
 const crowded: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'crowded',
   ensemble: { servers: 5, clients: 3 },
-  network: { latency: '15ms..25ms' },
+  network: { latency: '15ms..25ms', partitions: 'stall' },
   steps: [
     at('0s', start('all')),
     ...[1, 2, 3].map((client) =>

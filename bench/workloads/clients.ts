@@ -10,9 +10,10 @@ export const CLIENTS = 50;
 const ZNODES = 10;
 
 const story: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'clients',
-  ensemble: { servers: SERVERS, clients: CLIENTS },
+  ensemble: { servers: SERVERS, clients: CLIENTS, clientExpiry: false },
+  network: { partitions: 'stall' },
   seed: 'bench',
   steps: [
     { at: '0s', start: 'all' },

@@ -4,14 +4,14 @@ import { textOf } from '../../model/znodes/wire/utf8.ts';
 import { type ProcessId, property } from '../../sim/index.ts';
 import { storyNamed } from '../story/builtIn/stories.ts';
 import { type ExerciseFacts, exerciseNamed } from '../story/exercises.ts';
-import type { RunChanges } from '../story/link/changesIn.ts';
+import type { LinkAge, RunChanges } from '../story/link/changesIn.ts';
 import { resolveScenario } from '../story/resolve/resolve.ts';
 import { startTimes } from './expectations/startTimes.ts';
 import { writesAnsweredIn } from './answeredWrites.ts';
 import { areLinked, obstacleOf, writableLeader } from './outages/service.ts';
 import { playStory } from './play.ts';
 import { serverAt, type ZabStates } from './serverFacts.ts';
-import { changed } from './upgraded.ts';
+import { changed } from './migration/changes.ts';
 
 /** The link of one student must not hold up the marks of a class. */
 const EVENTS_MAX = 2_000_000;
@@ -32,11 +32,11 @@ const crashes = property<Crashes, ZabProcess>({
 });
 
 /** @returns Whether each condition is met. A run that does not reach its end meets none. @throws ScenarioError about a change. */
-export function conditionsMet(name: string, changes: RunChanges): readonly boolean[] {
+export function conditionsMet(name: string, changes: RunChanges, age?: LinkAge): readonly boolean[] {
   const { story = '', conditions = [] } = exerciseNamed(name, 'en') ?? {};
   const own = storyNamed(story);
   if (own === undefined) throw new RangeError(`there is no exercise "${name}"`);
-  const scenario = resolveScenario(changed(own, changes));
+  const scenario = resolveScenario(changed(own, changes, age));
   const parts = { properties: [crashes] };
   const { run } = playStory(scenario, { property: '', eventsMax: EVENTS_MAX, parts });
   const states = run.world.states();

@@ -1,4 +1,4 @@
-/** When the faults of a user's story are in effect. An added restart would end one, and in formats 1 and 2 any added fault of its family. */
+/** When the faults of a user's story are in effect. An added restart would end one. */
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { knownUs } from '../shrink/moments.ts';

@@ -24,7 +24,6 @@ import {
 } from './anyFaultPlan.ts';
 import { anyIncident, INCIDENT } from './anyIncident.ts';
 import { anyMoment } from './anyMoment.ts';
-import { migrated } from '../../scenarios/story/migrate.ts';
 
 export interface StoryConstraints extends Omit<FaultPlanConstraints, 'ids'> {
   /** Fewest and most voters; `[3, 5]` by default. */
@@ -104,9 +103,9 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
         incident: incidents === null || voters < 3 ? fc.constant(null) : fc.option(incidents, { freq: 3 }),
         hasSlowDisks: fc.boolean(),
       });
-      return drawn.map(({ writes, plan, incident, hasSlowDisks }) =>
-        migrated<Scenario>({
-          zablab: 1,
+      return drawn.map(
+        ({ writes, plan, incident, hasSlowDisks }): Scenario => ({
+          zablab: 3,
           name: 'any-story',
           ensemble: {
             servers: ids.length,
@@ -114,7 +113,9 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
             ...SHORT,
             ...(release === undefined ? {} : { release }),
             ...(variants === undefined ? {} : { variants }),
+            clientExpiry: false,
           },
+          network: { partitions: 'stall' },
           seed,
           ...(release === undefined ? {} : { bugs: 'fixed' }),
           ...(hasSlowDisks && { disk: { sync: '20ms' } }),

@@ -162,3 +162,12 @@ export const eventsOfLeaf = (leaf: number): { readonly first: number; readonly l
   first: leaf * HASH_BLOCK_EVENTS + 1,
   last: (leaf + 1) * HASH_BLOCK_EVENTS,
 });
+
+/** A checked capsule. Fields that a link left out are undefined. */
+export interface Checked extends Omit<Capsule, 'capsule' | Derived>, Lacking {
+  /** The story as this version resolves it. */
+  readonly resolved: RunDescription;
+}
+
+type Derived = 'seed' | 'run' | 'leaves' | 'faults' | 'decisions';
+type Lacking = { readonly [Key in Derived]: Capsule[Key] | undefined };

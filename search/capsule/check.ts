@@ -4,7 +4,6 @@ import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { checkShape } from '../../scenarios/story/shape/checkShape.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
-import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { type Path, ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import {
   integer,
@@ -22,9 +21,13 @@ import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import { ASSERTION } from '../../scenarios/run/failure.ts';
 import { FINDING_MAX } from '../../scenarios/run/ownFinding.ts';
 import type { Mistake } from '../../scenarios/text/mistakes/mistakes.ts';
-import { type Capsule, CAPSULE_VERSION, castOfRun, type RecordedDecision } from './capsule.ts';
+import { CAPSULE_VERSION, castOfRun, type Checked, type RecordedDecision } from './capsule.ts';
 import { withCurrentNames } from '../../scenarios/story/oldNames.ts';
 import { readLine } from './lines.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
+import { originOf } from '../../scenarios/story/origin.ts';
+import { changed } from '../../scenarios/story/parts.ts';
+import { recordedAgain } from './migrate.ts';
 
 type Keyed = Readonly<Record<string, unknown>>;
 
@@ -82,15 +85,6 @@ const shapes: Readonly<Record<string, Shape>> = {
 /** Fields that a link leaves out when they can be computed again. */
 export const derived: readonly string[] = ['seed', 'run', 'leaves', 'faults', 'decisions'];
 
-/** A checked capsule. Fields that a link left out are undefined. */
-export interface Checked extends Omit<Capsule, 'capsule' | Derived>, Lacking {
-  /** The story as this version resolves it. */
-  readonly resolved: RunDescription;
-}
-
-type Derived = 'seed' | 'run' | 'leaves' | 'faults' | 'decisions';
-type Lacking = { readonly [Key in Derived]: Capsule[Key] | undefined };
-
 /**
  * @param mayLack - Keys that may be missing.
  * @throws ScenarioError at the first mistake, without its position.
@@ -107,21 +101,30 @@ export function checkCapsule(value: unknown, mayLack: readonly string[] = []): C
   for (const [key, shape] of Object.entries(shapes))
     if (Object.hasOwn(document, key))
       checkShape(key === 'failure' && isOwn(document[key]) ? ownFailure : shape, document[key], [key]);
-  const { story, resolved } = checkStory(document['story']);
+  const { story, resolved, hasOtherSteps } = checkStory(document['story']);
   const leaves = document['leaves'] as readonly string[] | undefined;
   checkDigest(document['digest'] as string, ['digest']);
   leaves?.forEach((leaf, index) => checkDigest(leaf, ['leaves', index]));
   const run = document['run'];
   if (run !== undefined) checkRun(run);
   // The shapes were checked above.
-  return {
+  const checked: Checked = {
     ...(document as unknown as Checked),
     story,
     resolved,
-    run: run as RunDescription | undefined,
+    run: run === undefined ? run : comparable(run as RunDescription, resolved),
     decisions: readDecisions(document['decisions'] as readonly string[] | undefined, resolved),
   };
+  if (!hasOtherSteps) return checked;
+  // A repeated step may have become two.
+  const { kept } = checked;
+  const added = story.steps.findIndex((step, index) => (originOf(step)?.index ?? index) >= (kept ?? 0));
+  return recordedAgain(kept !== undefined && added > kept ? { ...checked, kept: added } : checked);
 }
+
+/** Earlier releases described a run with the format of its story in these two fields. */
+const comparable = (run: RunDescription, { ensemble: { awaitsServer } }: RunDescription): RunDescription =>
+  changed(run, { combinesFaults: undefined, ensemble: changed(run.ensemble, { awaitsServer }) });
 
 const ownFailure = failureOf(ownProperty, { finding });
 const isOwn = (failure: unknown): boolean => (failure as { readonly own?: unknown } | null)?.own === true;
@@ -156,13 +159,13 @@ function checkVersion(value: unknown): Keyed {
   return document;
 }
 
-function checkStory(value: unknown): { readonly story: Scenario; readonly resolved: RunDescription } {
+function checkStory(value: unknown) {
   try {
     checkPlain(value, []);
     // Before a story could say so, these bugs were fixed in all of them.
     const checked = checkScenario(value);
-    const story: Scenario = { ...checked, bugs: checked.bugs ?? 'fixed' };
-    return { story, resolved: resolveScenario(story).run };
+    const story = migrated({ ...checked, bugs: checked.bugs ?? 'fixed' }, 'failure');
+    return { story, resolved: resolveScenario(story).run, hasOtherSteps: story.steps !== checked.steps };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const { path, problem, atKey, within } = error;

@@ -55,7 +55,7 @@ export function neededSettings(
   proof: 'once' | 'delays' | 'whole' = 'once',
 ): readonly NeededSetting[] {
   const { ensemble } = run;
-  const usual = resolveScenario({ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] })
+  const usual = resolveScenario({ zablab: 3, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] })
     .run.ensemble;
   const [own, defaults] = [configurationOf(ensemble), configurationOf(usual)];
   const parts = checkingOnly(property);

@@ -65,9 +65,10 @@ export function drawFaults(seed: string, servers = 3, { verbs, maxFaults }: Faul
   const lastMs = choices.pick(LAST_MS);
   const writes = choices.pick(WRITES);
   return {
-    zablab: 1,
+    zablab: 3,
     name: 'program',
-    ensemble: { servers },
+    ensemble: { servers, clientExpiry: false },
+    network: { partitions: 'stall' },
     seed,
     steps: [
       { at: '0s', start: 'all' },

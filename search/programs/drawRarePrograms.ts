@@ -13,7 +13,6 @@ import type { AuthoredServerList } from '../../scenarios/story/authored/authored
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import type { Drawn } from '../subject.ts';
 import { drawFaults } from './drawFaults.ts';
-import { migrated } from '../../scenarios/story/migrate.ts';
 
 const RARE = 'rare requests';
 const KNOWN = 'known answers';
@@ -40,7 +39,12 @@ export function drawRareProgram(drawn: Drawn, { servers, settings }: FuzzOptions
     return {
       ...drawn,
       program: READ_ONLY,
-      story: migrated({ ...story, zablab: 1, ensemble, steps: READ_ONLY_STEPS }),
+      story: {
+        ...story,
+        ensemble: { clientExpiry: false, ...ensemble },
+        network: { partitions: 'stall', ...story.network },
+        steps: READ_ONLY_STEPS,
+      },
     };
   }
   if (hasAnswers && choices.chance(30)) {

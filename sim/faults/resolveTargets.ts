@@ -64,7 +64,7 @@ function withWords(world: AnyWorld, fault: Fault, duration: Duration): Fault {
   return fields as Fault;
 }
 
-/** A target with a name is resolved only once. Where faults combine, that is once for each repetition of a fault and its end. */
+/** A target with a name is resolved only once for each repetition of a fault and its end. */
 function once(
   world: AnyWorld,
   target: string,
@@ -72,11 +72,10 @@ function once(
   find: () => readonly ProcessId[],
 ): readonly ProcessId[] {
   if (!target.includes('/')) return find();
-  const turn = world.setting.combinesFaults ? duration : undefined;
   const earlier = world.hits.byName[target] ?? [];
-  const known = typeof turn === 'number' ? undefined : earlier[0];
+  const known = typeof duration === 'number' ? undefined : earlier[0];
   const found = known ?? find();
-  const open = turn === 'over' ? earlier.slice(1) : known === undefined ? [...earlier, found] : earlier;
+  const open = duration === 'over' ? earlier.slice(1) : known === undefined ? [...earlier, found] : earlier;
   world.hits = { ...world.hits, byName: { ...world.hits.byName, [target]: open } };
   return found;
 }

@@ -35,16 +35,16 @@ const row = (i: number): string =>
 
 const files: Readonly<Record<string, string | Uint8Array>> = {
   'good.yaml': smallStory,
-  'bad.yaml': 'zablab: 1\nensemble: { servers: 3\nsteps: []\n',
+  'bad.yaml': 'zablab: 3\nensemble: { servers: 3\nsteps: []\n',
   'contradiction.yaml':
-    'zablab: 1\nensemble: { servers: 3, observers: [1, 2, 3] }\nsteps:\n  - { at: 0s, start: all }\n',
+    'zablab: 3\nensemble: { servers: 3, observers: [1, 2, 3] }\nsteps:\n  - { at: 0s, start: all }\n',
   'unknownServer.yaml':
-    'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 1s, kill: 9 }\n',
-  'negative.yaml': 'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: -1s, start: all }\n',
-  'late.yaml': 'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 20s, start: all }\nuntil: 10s\n',
+    'zablab: 3\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 1s, kill: 9 }\n',
+  'negative.yaml': 'zablab: 3\nensemble: { servers: 3 }\nsteps:\n  - { at: -1s, start: all }\n',
+  'late.yaml': 'zablab: 3\nensemble: { servers: 3 }\nsteps:\n  - { at: 20s, start: all }\nuntil: 10s\n',
   'large.yaml': `${smallStory}# ${'x'.repeat(1_100_000)}\n`,
   'binary.yaml': Uint8Array.from([0x7a, 0xff, 0xfe, 0x00, 0xc3, 0x28]),
-  'nul.yaml': 'zablab: 1\0\n',
+  'nul.yaml': 'zablab: 3\0\n',
   'breaks.yaml': smallStory.replace('servers: 3', 'servers: 2, variants: [half-is-a-quorum]'),
   'empty.zsim': '',
   'binary.zsim': Uint8Array.from([0x7b, 0xff, 0xfe, 0x00]),

@@ -121,7 +121,7 @@ describe('runs that differ', () => {
   it('a trace without a valid story', async () => {
     const name = changed('storyless.ndjson', ([first = '', ...rows]) => {
       const header = JSON.parse(first) as object;
-      return [JSON.stringify({ ...header, scenario: { zablab: 1, steps: 'none' } }), ...rows];
+      return [JSON.stringify({ ...header, scenario: { zablab: 3, steps: 'none' } }), ...rows];
     });
     const { code, out } = await diff(name, 'one.ndjson');
     expect(code).toBe(0);

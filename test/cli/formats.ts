@@ -7,7 +7,7 @@ import { folderWith, zablab } from './terminal.ts';
 
 const story = (...rest: readonly string[]): string =>
   [
-    'zablab: 2',
+    'zablab: 3',
     'ensemble: { servers: 3, tickTime: 200 }',
     'until: 2s',
     'steps:',

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { answerOf, builtProgram, folderWith } from './host.ts';
 
-const violating = `zablab: 2
+const violating = `zablab: 3
 ensemble: { servers: 4, variants: [half-is-a-quorum] }
 steps:
   - { at: 0s, partition: [[1, 2], [3, 4]] }

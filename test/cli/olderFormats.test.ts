@@ -1,24 +1,41 @@
-/** Added steps follow format 3. A story whose faults cut each other short keeps its run, and each command warns. */
+/** Added steps follow format 3. An older story or link whose faults cut each other short keeps its run. */
 import { afterAll, expect, it } from 'vitest';
 import { readStory } from '../../api/index.ts';
-import { bugStories, stories } from '../../scenarios/story/builtIn/stories.ts';
 import { findCauses } from '../../apps/diagnose/remedies/findCause.ts';
 import { measure } from '../../apps/diagnose/remedies/measure.ts';
-import { formatWarnings, upgradedWith } from '../../scenarios/run/upgraded.ts';
-import { stallsByFormat } from '../../scenarios/story/migrate.ts';
 import { readAddress, writeAddress } from '../../viz/state/address.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { folderWith, zablab } from './terminal.ts';
-import { quickly } from '../support/amount.ts';
+import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
 
 const textOf = (format: number, ...steps: readonly string[]): string =>
   `zablab: ${format}\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, ${steps.join(', ')}]\n`;
-const [long, short] = ['{ at: 2s, kill: 1, for: 9s }', '{ at: 3s, powerOff: all, for: 1s }'];
-const folder = folderWith({ 'one.yaml': textOf(1, long), 'both.yaml': textOf(2, long, short) });
+const repeated = (last: string): string =>
+  `zablab: 2\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { every: 2s, times: 2, kill: leader, for: 1s }\n  - { at: 8s, pause: 1, for: 1s }\n  - ${last}\n`;
+const folder = folderWith({
+  'one.yaml': textOf(1, '{ at: 2s, kill: 1, for: 9s }'),
+  'roles.yaml': `${textOf(2, '{ at: 2s, kill: leader, for: 60s }', '{ at: 3s, powerOff: all, for: 1s }')}until: 6s`,
+  'wrong.yaml': repeated('{ at: 9s, kill: 9 }'),
+  'idle.yaml': repeated('{ at: 9s, resume: 2 }'),
+});
 afterAll(() => folder.remove());
 const typed = (...words: readonly string[]) => zablab(words, { directory: folder.path });
+const olderFile = storyToLink({
+  zablab: 1,
+  ensemble: { servers: 3 },
+  steps: [
+    { at: '0s', start: 'all' },
+    { at: '2s', kill: 1, for: '9s' },
+  ],
+});
 const page = ['--page', 'https://example.org/'];
 const shown = (hash: string) => runStory(readAddress(hash, '')).summary;
+
+function hasFirstServerAt(second: number, hash: string): boolean {
+  const run = runStory(readAddress(hash, '')).begin();
+  run.advance(second * 1_000_000);
+  return run.world.isUp(1);
+}
 
 it.each([['election', '--do', '2s kill 1 for 9s'], ['one.yaml']])(
   '--do ends no fault of %s, nor does its link',
@@ -30,33 +47,30 @@ it.each([['election', '--do', '2s kill 1 for 9s'], ['one.yaml']])(
     >;
     expect(warnings).toEqual([]);
     const { hash } = new URL((await typed('view', ...words, ...page)).out);
-    expect(shown(hash)).toMatchObject({ digest, warnings: [] });
+    expect(shown(hash)).toMatchObject({ digest, hasWrittenEnds: false });
     expect(writeAddress(readAddress(hash, ''))).toContain('format=3');
-    const older = hash.replace('&format=3', '');
-    expect(shown(older).digest).not.toBe(digest);
-    expect(shown(older).warnings).toHaveLength(1);
+    const older = hash.replace('&format=3', '').replace(/file=[^&]+/, `file=${olderFile}`);
+    expect(shown(older).hasWrittenEnds).toBe(true);
+    expect([hash, older].map((link) => hasFirstServerAt(5, link))).toEqual([false, true]);
     expect(writeAddress(readAddress(older, ''))).not.toContain('format=');
   },
 );
 
-it.each([
-  ['run'],
-  ['run', '--do', '6s kill 2'],
-  ['check', '--no-built-in'],
-  ['explain', '--strict'],
-  ['shrink'],
-  ['diagnose'],
-  ['view', ...page],
-])('%s warns once', async (...words) => {
-  expect((await typed(...words, 'both.yaml')).err.match(/zablab: 3/g)).toHaveLength(1);
+it('a role is migrated with the seed and the settings of the command', async () => {
+  const downAtEnd = async (...words: readonly string[]) => {
+    const { servers } = JSON.parse((await typed('run', 'roles.yaml', '--json', ...words)).out) as {
+      servers: readonly { id: number; up: boolean }[];
+    };
+    return servers.flatMap(({ id, up }) => (up ? [] : id));
+  };
+  expect(await downAtEnd()).toEqual([]);
+  expect(await downAtEnd('--servers', '5')).toEqual([]);
 });
 
-it('no built-in story warns', () => {
-  expect(quickly(6, [...stories, ...bugStories]).flatMap(formatWarnings)).toEqual([]);
-});
-
-it('an upgraded story of format 1 still gets the note about dropped packets', () => {
-  expect(stallsByFormat(upgradedWith(readStory(textOf(1, long)).scenario, [], ['3s kill 2']))).toBe(true);
+it('an error and a step without an effect name their lines in the older file', async () => {
+  expect((await typed('run', 'wrong.yaml')).err).toMatch(/^wrong\.yaml:7:/);
+  const { code, out } = await typed('run', 'idle.yaml');
+  expect([code, out]).toEqual([3, expect.stringContaining('{ at: 9s, resume: 2 }')]);
 });
 
 it('the picture shows the faults that outlast others', () => {

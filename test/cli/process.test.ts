@@ -10,7 +10,7 @@ import { quickly, slowCase } from '../support/amount.ts';
 
 const folder = folderWith({
   'wrong.yaml': smallStory.replace('leader: any', 'leader: 1'),
-  'long.yaml': 'zablab: 1\nensemble: { servers: 150 }\nsteps:\n  - { at: 0s, start: all, apart: 1s }\n',
+  'long.yaml': 'zablab: 3\nensemble: { servers: 150 }\nsteps:\n  - { at: 0s, start: all, apart: 1s }\n',
 });
 afterAll(() => folder.remove());
 

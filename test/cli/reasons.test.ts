@@ -28,7 +28,7 @@ describe('a leader whose disk fails', () => {
 
   slowCase('and that then fails to follow without a pause is not watched for long', () => {
     const story = {
-      zablab: 2,
+      zablab: 3,
       ensemble: { servers: 3 },
       bugs: 'fixed',
       steps: ['0s start all', ...steps].map(readIntervention),

@@ -59,7 +59,7 @@ it.each(['run sound.yaml', 'run throws.mjs', 'fuzz sound.yaml'])(
 describe('a command that exits with 2', () => {
   writeFileSync(
     join(path, 'wrong.yaml'),
-    'zablab: 2\nensemble: { servers: 3 }\nsteps: [{ at: 0s, strt: all }]\n',
+    'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, strt: all }]\n',
   );
 
   it.each([

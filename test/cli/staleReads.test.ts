@@ -8,7 +8,7 @@ const cuts = {
   leader: '{ at: 2s, partition: [[1, 2], [3]] }\n  - { at: 2s, restart: [1, 2] }',
 };
 
-const storyOf = (cut: keyof typeof cuts, through: number, steps: string): string => `zablab: 2
+const storyOf = (cut: keyof typeof cuts, through: number, steps: string): string => `zablab: 3
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

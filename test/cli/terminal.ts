@@ -9,7 +9,7 @@ export const zablab = (argv: readonly string[], terminal: Terminal = {}): Promis
   answerOf(main, argv, terminal);
 
 /** A small story that ends as expected. */
-export const smallStory = `zablab: 1
+export const smallStory = `zablab: 3
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all, apart: 100ms }

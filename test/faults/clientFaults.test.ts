@@ -277,7 +277,7 @@ describe('a client of a story', () => {
   const story = (...lines: string[]) =>
     applyChanges(
       {
-        zablab: 2,
+        zablab: 3,
         ensemble: { servers: 3 },
         steps: [
           { at: '0s', start: 'all' },

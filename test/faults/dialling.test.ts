@@ -9,10 +9,11 @@ import { beginRun } from '../../scenarios/run/run.ts';
 /** @returns Seconds until a leader is active, with 1 out of reach if `isDead`. */
 function leaderAfter(dialBlocks: ReleaseRules['dialBlocks'], isDead: boolean): number {
   const story = resolveScenario({
-    zablab: 1,
+    zablab: 3,
     name: 'dialling',
     title: 'Dialling',
     ensemble: { servers: 3 },
+    network: { partitions: 'stall' },
     steps: [...(isDead ? [at('0s', partition([1], [2, 3]))] : []), at('0s', start(isDead ? [2, 3] : 'all'))],
     until: '60s',
   });

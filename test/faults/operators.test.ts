@@ -1,6 +1,6 @@
 /** Partitions as TCP has them, blocked ports, names, a wrong myid, and snapshots that are not finished. */
 import { readFileSync } from 'node:fs';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Trace } from '../../sim/index.ts';
 import {
   type AuthoredStep,
@@ -10,12 +10,10 @@ import {
   runScenario,
   type Scenario,
   tell,
-  writeStory,
 } from '../../api/index.ts';
-import { folderWith, zablab } from '../cli/terminal.ts';
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3, initLimit: 5, syncLimit: 2 },
   steps,
   until: '100s',
@@ -36,11 +34,6 @@ function played(scenario: Scenario) {
 
 describe('after a partition', () => {
   const steps = [start, { at: '10s', partition: [[1], [2, 3]], for: '34s' }, { at: '47s', kill: 3 }] as const;
-  const folder = folderWith({
-    'old.yaml': writeStory(story(steps, { zablab: 1 })),
-    'chosen.yaml': writeStory(story(steps, { zablab: 1, network: { partitions: 'stall' } })),
-  });
-  afterAll(() => folder.remove());
 
   it('dropped packets arrive with the next retransmission, and the narration says so', () => {
     const { outagesS, text, isOk } = played(story(steps));
@@ -62,15 +55,6 @@ describe('after a partition', () => {
     const { outages, elections } = played(story(cut, { ensemble: { servers: 3 }, until: '30s' }));
     expect(elections).toHaveLength(1);
     expect(outages[1]?.untilUs).toBeGreaterThan(16_000_000);
-  });
-
-  it.each(['run', 'diagnose'])('%s says when the old format has changed an outage', async (command) => {
-    const outOf = async (file: string) =>
-      (await zablab([command, file], { directory: folder.path })).out.replaceAll(/\s+/g, ' ');
-    expect(await outOf('old.yaml')).toMatch(
-      /unavailable for (29|30)\.\ds instead of \d+ms: --set partitions=drop/,
-    );
-    expect(await outOf('chosen.yaml')).not.toContain('partitions=drop');
   });
 });
 
@@ -102,9 +86,11 @@ describe('a blocked port', () => {
 
 describe('a name that does not resolve', () => {
   const lost = [start, { at: '0s', loseName: 'all', for: '14s' }] as const;
+  // These servers need no name to bind their own ports.
+  const listening = { ensemble: { servers: 3, quorumListenOnAllIPs: true } };
 
   it('keeps servers apart until their next retry', () => {
-    expect(played(story(lost)).outagesS).toEqual([26]);
+    expect(played(story(lost, listening)).outagesS).toEqual([26]);
   });
 
   it('keeps servers of 3.4.5 apart until they restart', () => {
@@ -112,9 +98,9 @@ describe('a name that does not resolve', () => {
   });
 
   it('does not trouble servers that have the address', () => {
-    expect(played(story([start, { at: '5s', loseName: 'all' }, { at: '40s', kill: 3 }])).outagesS).toEqual([
-      0, 0,
-    ]);
+    expect(
+      played(story([start, { at: '5s', loseName: 'all' }, { at: '40s', kill: 3 }], listening)).outagesS,
+    ).toEqual([0, 0]);
   });
 });
 

@@ -7,7 +7,6 @@ import { Run, World } from '../../sim/index.ts';
 import { prober, working } from './probe.ts';
 import { isFull, isQuick, quickly } from '../support/amount.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
-import { checked } from '../support/checked.ts';
 
 type Lines = readonly string[];
 type Span = readonly [fault: string, from: number, to: number];
@@ -22,12 +21,11 @@ const storyOf = (lines: Lines, zablab = 3) =>
   );
 
 /** @returns What works at each of these seconds, a little after the steps of that second. */
-function probed(lines: Lines, seconds: readonly number[], zablab = 3) {
-  const { run: description } = storyOf(lines, zablab);
+function probed(lines: Lines, seconds: readonly number[]) {
+  const { run: description } = storyOf(lines);
   const world = World.create(prober, {
     seed: '1',
     network: description.network,
-    combinesFaults: description.combinesFaults === true,
     processes: [1, 2, 3, 4, 5, 6],
   });
   const run = Run.begin(world, { plan: description.steps, properties: [], judge: () => true });
@@ -74,10 +72,10 @@ const startsWithoutName = (all: Lines) =>
     return id !== undefined && all.some((other) => new RegExp(`^(kill|powerOff) (?!${id}( |$))`).test(other));
   });
 
-function check(spans: readonly Span[], zablab = 3) {
+function check(spans: readonly Span[]) {
   const lines = spans.map(([fault, from, to]) => `${from}s ${fault} for ${to - from}s`);
   const seconds = [...new Set(spans.flatMap(([, from, to]) => [from, to]))].toSorted((a, b) => a - b);
-  probed(lines, seconds, zablab).forEach((works, index) => {
+  probed(lines, seconds).forEach((works, index) => {
     const second = seconds[index] ?? 0;
     const expected = spans.flatMap(([fault, from, to]) =>
       from <= second && second < to ? alone(fault) : [],
@@ -130,11 +128,6 @@ describe('by experiment', () => {
         .filter((name) => !alone('loseName 1').includes(name))
         .toSorted(),
     ).toEqual(['1: election from 3', '1: quorum from 3']);
-  });
-
-  it('in format 2 they do not', async () => {
-    const property = fc.property(anySpans, (spans) => check(spans, 2));
-    expect((await checked(property, { numRuns: 200, seed: 1, endOnFailure: true })).failed).toBe(true);
   });
 });
 
@@ -214,22 +207,6 @@ describe('two faults on one thing', () => {
 });
 
 describe('formats 1 and 2', () => {
-  const warningsOf = (lines: Lines) =>
-    runScenario(storyOf(lines, 2)).warnings.map(({ path, problem }) => [path, problem.params]);
-
-  it('warn where a fault ends another, and name both steps', () => {
-    const steps = ['{ at: 2s, kill: 1, for: 30s }'];
-    expect(warningsOf(['2s kill 1 for 30s', '3s powerOff all for 1s'])).toEqual([
-      [['steps', 2], { by: '{ at: 3s, powerOff: all, for: 1s }', steps, atUs: 4_000_000 }],
-    ]);
-  });
-
-  it('do not warn of faults that end together, or at a step that ends them', () => {
-    expect(
-      warningsOf(['1s partition 1 for 3s', '2s cut 2-3 for 2s', '5s cut 2-3 for 5s', '6s heal all']),
-    ).toEqual([]);
-  });
-
   it('have the run of format 3 where no faults overlap', () => {
     for (const fault of quickly(
       4,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
-import { upgraded } from '../../scenarios/run/upgraded.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 import { played, resultOf, storyOf } from './ownAddress.ts';
 
 const LATE = '0s ownAddress all unresolved for 5s';
@@ -45,11 +45,11 @@ it('no leader is owed while ports stay on loopback after a settle', () => {
   expect(played({ until: '500s' }, '0s ownAddress all loopback', '5s settle all').violations).toEqual([]);
 });
 
-it('a story of an older format keeps its run, and says so', () => {
+it('a story of an older format keeps its run', () => {
   const story = storyOf({}, '0s loseName all for 5s');
   const old = { ...story, zablab: 2 } as const;
   expect(resultOf(story).outcome).toBe('exits');
-  expect(resultOf(upgraded(old))).toMatchObject({ outcome: 'serves', warnings: ['warning.ownNameKept'] });
+  expect(resultOf(migrated(old))).toMatchObject({ outcome: 'serves', warnings: [] });
 });
 
 it('a run names the limit of the model that it enters', () => {
@@ -82,9 +82,9 @@ function withFiles(zablab: 2 | 3, own: string, more: readonly string[] = []): Sc
   return { ...storyOf({}), zablab, ensemble: { zooCfg, myid } };
 }
 
-it('a zoo.cfg decides where its server listens, but changes no older digest', () => {
+it('a zoo.cfg decides where its server listens, but not in an older format', () => {
   const more = ['electionPortBindRetry=0', 'quorumListenOnAllIPs=true', 'quorumListenOnAllIPs=true'];
   expect(resultOf(withFiles(3, 'localhost')).outcome).toBe('waits');
   expect(resultOf(withFiles(3, 'localhost', more)).outcome).toBe('serves');
-  expect(resultOf(withFiles(2, 'localhost', more)).digest).toBe(resultOf(withFiles(2, '0.0.0.0')).digest);
+  for (const lines of [[], more]) expect(resultOf(withFiles(2, 'localhost', lines)).outcome).toBe('serves');
 });

@@ -5,7 +5,7 @@ import { folderWith, zablab } from '../cli/terminal.ts';
 import { isFull, oneIn } from '../support/amount.ts';
 
 const folder = folderWith({
-  'writing.yaml': `zablab: 1
+  'writing.yaml': `zablab: 3
 ensemble: { servers: 2 }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -5,7 +5,7 @@ type Steps = Scenario['steps'];
 
 /** Two servers keep the search through every order small. */
 const storyOf = (steps: Steps, more: Partial<Scenario['ensemble']> = {}): Scenario =>
-  ({ zablab: 2, ensemble: { servers: 2, tickTime: 200, ...more }, steps, until: '4s' }) as Scenario;
+  ({ zablab: 3, ensemble: { servers: 2, tickTime: 200, ...more }, steps, until: '4s' }) as Scenario;
 
 const START = { at: '0s', start: 'all' } as const;
 const CUT = { after: 'learnerReady', partition: [[1], [2]], for: '2s' } as const;

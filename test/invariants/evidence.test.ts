@@ -21,7 +21,7 @@ afterAll(() => place.remove());
 
 const start = { at: '0s', start: 'all' };
 const storyOf = (steps: readonly object[]) => ({
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3 },
   steps: [start, ...steps] as (typeof start)[],
   until: '4s',

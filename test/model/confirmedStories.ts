@@ -3,7 +3,7 @@ import type { Scenario } from '../../api/index.ts';
 
 export const storyOf = (ensemble: object, until: string, ...steps: readonly object[]): Scenario =>
   ({
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: 3, ...ensemble },
     steps: [{ at: '0s', start: 'all' }, ...steps],
     until,

@@ -14,7 +14,7 @@ import {
 
 /** tickTime is 1.2 s, so full ticks come 1.2 s, 2.4 s … after `leaderEstablished`, and the read time-out is 4.8 s. */
 const stopped = (stopMs: number, leadsUntilMs: number): Scenario => ({
-  zablab: 1,
+  zablab: 3,
   name: 'leader-gives-up',
   ensemble: { servers: 3, tickTime: 1_200, initLimit: 8, syncLimit: 4, release: '3.8.0' },
   seed: 'half ticks',

@@ -19,7 +19,7 @@ import { isQuick, quickly, slowCase } from '../support/amount.ts';
 
 const storyOf = (steps: readonly object[], until: string) =>
   resolveScenario({
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: 3 },
     steps: [{ at: '0s', start: 'all' }, ...steps],
     until,

@@ -42,7 +42,7 @@ export const named = (name: string): Scenario => given(storyNamed(name));
 
 export const storyOf = (ensemble: object, until: string, ...steps: readonly object[]): Scenario =>
   ({
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: 3, tickTime: 500, release: '3.9.5', ...ensemble },
     network: { latency: '1ms' },
     disk: { sync: '1ms' },

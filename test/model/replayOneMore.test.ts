@@ -5,8 +5,9 @@ import { playStory, resolveScenario } from '../../api/index.ts';
 function restartedWith(variants: readonly string[]) {
   const { run, failure } = playStory(
     resolveScenario({
-      zablab: 1,
-      ensemble: { servers: 1, variants },
+      zablab: 3,
+      ensemble: { servers: 1, variants, clientExpiry: false },
+      network: { partitions: 'stall' },
       steps: [
         { at: '0s', start: 1 },
         { at: '1s', create: { path: '/a', sequential: true } },

@@ -11,7 +11,7 @@ import { acksEpoch, awaitingSync, leaderSays, registers, waitingLeader } from '.
 /** @returns The first violation, and the counters of the transactions that server 1 has in the end. */
 function outcomeOf(steps: string, variants = '') {
   const { scenario } = readStory(`
-zablab: 2
+zablab: 3
 ensemble:
   servers: [1, { id: 2, zxid: '1.2' }, { id: 3, zxid: '1.2' }, { id: 4, zxid: '1.4' }, { id: 5, zxid: '1.6' }]
   tickTime: 200

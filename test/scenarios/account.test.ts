@@ -186,7 +186,7 @@ describe('a step', () => {
   it('that is too large is refused, although it only loses its connection', () => {
     const step = { at: '1s', create: { path: '/a', data: 'x'.repeat(2_000) } };
     const story = {
-      zablab: 2,
+      zablab: 3,
       ensemble: { servers: 3, juteMaxBuffer: 1_024 },
       steps: [{ at: '0s', start: 'all' }, step],
     };
@@ -264,7 +264,7 @@ it.each(['cut: [1, 3]', 'partition: [[1, 2], [3]]', 'clock: 3, jump: 5s', 'delay
     const story = (more: string) =>
       resolveScenario(
         readStory(
-          `{ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: 0s, start: [1, 2] }, { at: 1s, ${fault} }${more}] }`,
+          `{ zablab: 3, ensemble: { servers: 3 }, steps: [{ at: 0s, start: [1, 2] }, { at: 1s, ${fault} }${more}] }`,
         ).scenario,
       );
     expect(said(story(''))).toMatch(/^noVerdict: .*found nothing to act on/);
@@ -273,7 +273,7 @@ it.each(['cut: [1, 3]', 'partition: [[1, 2], [3]]', 'clock: 3, jump: 5s', 'delay
 );
 
 it('a cut to a server that never runs has happened if the others wait for their dials', () => {
-  const text = `{ zablab: 2, ensemble: { servers: 3, release: 3.4.14 }, until: 30s,
+  const text = `{ zablab: 3, ensemble: { servers: 3, release: 3.4.14 }, until: 30s,
     steps: [{ at: 0s, cut: [1, 3] }, { at: 0s, start: [1, 2] }] }`;
   expect(said(resolveScenario(readStory(text).scenario))).toBe('passed');
 });

@@ -7,7 +7,7 @@ import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
 /** @param steps - Those after the start of three servers. */
 export const storyOf = (steps: string, rest = 'until: 8s') =>
   resolveScenario(
-    readStory(`{ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: 0s, start: all }, ${steps}], ${rest} }`)
+    readStory(`{ zablab: 3, ensemble: { servers: 3 }, steps: [{ at: 0s, start: all }, ${steps}], ${rest} }`)
       .scenario,
   );
 

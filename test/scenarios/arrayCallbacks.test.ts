@@ -30,7 +30,7 @@ for (const [entry, { types }] of Object.entries(entries)) {
 }
 
 const story: Scenario = {
-  zablab: 2,
+  zablab: 3,
   name: 'small',
   ensemble: { servers: 1 },
   steps: [{ at: '0s', start: 'all' }],

@@ -6,7 +6,7 @@ import { errorOf } from './errorOf.ts';
 /** As JavaScript passes it: without types. */
 const resolved = (story: unknown) => resolveScenario(story as Scenario);
 
-const start = { zablab: 1, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }], until: '5s' };
+const start = { zablab: 3, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }], until: '5s' };
 
 it.each([
   [

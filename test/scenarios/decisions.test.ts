@@ -8,9 +8,9 @@ import { channels, decisionText, readDecision } from '../../scenarios/story/synt
 import { errorOf, withLine } from './errorOf.ts';
 
 const write: Scenario = {
-  zablab: 1,
+  zablab: 3,
   ensemble: { servers: 3 },
-  network: { latency: '1ms' },
+  network: { latency: '1ms', partitions: 'stall' },
   disk: { sync: '1ms' },
   steps: [
     { at: '0s', start: 'all' },

@@ -12,8 +12,9 @@ import {
 import { errorOf, withEnsemble } from './errorOf.ts';
 
 const story = (ensemble: AuthoredEnsemble, part: Partial<Scenario> = {}): Scenario => ({
-  zablab: 1,
-  ensemble,
+  zablab: 3,
+  ensemble: { clientExpiry: false, ...ensemble },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }],
   ...part,
 });
@@ -117,6 +118,7 @@ describe('settings', () => {
   it('that a story leaves out are left out of what its digest is made of', () => {
     expect(Object.keys(configOf({ servers: 3 })).toSorted()).toEqual(
       [
+        'awaitsServer',
         'cnxTimeout',
         'initLimit',
         'release',
@@ -221,7 +223,7 @@ describe('a zoo.cfg', () => {
     'server.2=b:2888:3888',
   ];
   const text = (lines: readonly string[], more = ''): string =>
-    `zablab: 1\nensemble:\n  zooCfg: |\n${lines.map((line) => `    ${line}\n`).join('')}${more}steps:\n  - { at: 0s, start: all }\nuntil: 3s\n`;
+    `zablab: 3\nensemble:\n  zooCfg: |\n${lines.map((line) => `    ${line}\n`).join('')}${more}steps:\n  - { at: 0s, start: all }\nuntil: 3s\n`;
 
   it('gives servers and settings, as 3.9.5 reads them', () => {
     const { run, warnings } = resolveScenario(readStory(text(cfg)).scenario);
@@ -249,8 +251,9 @@ describe('a zoo.cfg', () => {
     expect(errorOf(text(wrong))).toMatch(/^story\.yaml:5:17: ensemble\.zooCfg:2:13: .*many/);
     // Folded or quoted, the text does not stand there as it is: then the key must do.
     const quoted = JSON.stringify({
-      zablab: 1,
-      ensemble: { zooCfg: wrong.join('\n') },
+      zablab: 3,
+      ensemble: { zooCfg: wrong.join('\n'), clientExpiry: false },
+      network: { partitions: 'stall' },
       steps: [],
     });
     expect(errorOf(quoted)).toMatch(/^story\.yaml:1:34: ensemble\.zooCfg:2:13: /);
@@ -267,7 +270,12 @@ describe('a zoo.cfg', () => {
   it('may be one for each server, beside the texts of their myid', () => {
     const other = cfg.with(0, 'tickTime=600').join('\n');
     const of = (zooCfg: string | readonly string[], myid: readonly string[]): string =>
-      JSON.stringify({ zablab: 1, ensemble: { zooCfg, myid }, steps: [] });
+      JSON.stringify({
+        zablab: 3,
+        ensemble: { zooCfg, myid, clientExpiry: false },
+        network: { partitions: 'stall' },
+        steps: [],
+      });
     expect(errorOf(of(cfg.join('\n'), ['1', '2', '3']))).toBe('no error');
     expect(errorOf(of([cfg.join('\n'), cfg.join('\n')], ['1', '2']))).toBe('no error');
     expect(errorOf(of([cfg.join('\n'), other], ['1', '2']))).toBe('no error');
@@ -280,8 +288,9 @@ describe('a zoo.cfg', () => {
 
 it('~3.6.3 is the nearest known release, in an ensemble, for a server, and at a restart', () => {
   const { ensemble, steps } = resolveScenario({
-    zablab: 1,
-    ensemble: { servers: [1, { id: 2, release: '~3.8.2' }], release: '~3.6.3' },
+    zablab: 3,
+    ensemble: { servers: [1, { id: 2, release: '~3.8.2' }], release: '~3.6.3', clientExpiry: false },
+    network: { partitions: 'stall' },
     steps: [
       { at: '0s', start: 'all' },
       { at: '1s', restart: 1, release: '~3.9.5' },

@@ -13,7 +13,7 @@ export function errorOf(text: string, language: Language = 'en'): string {
 }
 
 /** A story of five servers that is all right. */
-export const good = `zablab: 1
+export const good = `zablab: 3
 name: my-story
 ensemble: { servers: 5, tickTime: 2000 }
 steps:

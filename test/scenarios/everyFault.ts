@@ -2,9 +2,10 @@
 import type { Scenario } from '../../api/index.ts';
 
 export const everyFault: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'every-fault',
   ensemble: { servers: 6, observers: [6], startup: '20ms' },
+  network: { partitions: 'stall' },
   steps: [
     { at: '0s', start: [1, 6] },
     {

@@ -5,7 +5,7 @@ import { readStory, type Scenario } from '../../api/index.ts';
 const documented = readFileSync(new URL('../../docs/reference/stories.md', import.meta.url), 'utf8');
 
 const everyExpectation: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'every-expectation',
   ensemble: {
     servers: [{ id: 1, disk: { log: ['1.1-1.2', '2.1'] }, release: '3.8.5' }, { id: 2, log: '1.1' }, 3, 4],
@@ -43,6 +43,7 @@ const everyExpectation: Scenario = {
     extendedTypesEnabled: true,
     uptimeMs: 1_000,
   },
+  network: { partitions: 'stall' },
   handOver: '1us',
   steps: [
     { at: '0s', start: 'all', release: '3.9.3', startup: '10ms', listening: '5ms' },
@@ -74,20 +75,23 @@ const everyExpectation: Scenario = {
 };
 
 const zooCfg: Scenario = {
-  zablab: 1,
+  zablab: 3,
   ensemble: {
     zooCfg:
       'tickTime=2000\ninitLimit=5\nsyncLimit=2\ndataDir=/d\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n',
     myid: ['1', '2', '3'],
     release: '3.5.9',
+    clientExpiry: false,
   },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }],
   until: '2s',
 };
 
 const recorded: Scenario = {
-  zablab: 1,
-  ensemble: { servers: 1, standalone: true },
+  zablab: 3,
+  ensemble: { servers: 1, standalone: true, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }],
   recorded: [
     { t: 1, clocks: 1_000_000 },

@@ -16,8 +16,9 @@ import { errorOf, withLine } from './errorOf.ts';
  * dies.
  */
 const base: Scenario = {
-  zablab: 1,
-  ensemble: { servers: 4, observers: [4] },
+  zablab: 3,
+  ensemble: { servers: 4, observers: [4], clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [
     { at: '0s', start: 'all' },
     { at: '2s', write: { path: '/x', value: '1', through: 3, session: 'kept' } },
@@ -185,8 +186,9 @@ describe('a write', () => {
   it('that finds no server to ask, or no leader, is not answered', () => {
     const alone = runScenario(
       resolveScenario({
-        zablab: 1,
-        ensemble: { servers: 3 },
+        zablab: 3,
+        ensemble: { servers: 3, clientExpiry: false },
+        network: { partitions: 'stall' },
         steps: [
           { at: '0s', start: 1 },
           { at: '1s', write: { path: '/x', value: '1', through: 1 } },
@@ -202,8 +204,9 @@ describe('a write', () => {
 
 describe('what a run is expected to break', () => {
   const split: Scenario = {
-    zablab: 1,
-    ensemble: { servers: 4, variants: ['half-is-a-quorum'] },
+    zablab: 3,
+    ensemble: { servers: 4, variants: ['half-is-a-quorum'], clientExpiry: false },
+    network: { partitions: 'stall' },
     steps: [
       {
         at: '0s',

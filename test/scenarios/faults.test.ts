@@ -14,8 +14,9 @@ import { Trace } from '../../sim/index.ts';
 import { errorOf, withLine } from './errorOf.ts';
 
 const story = (...steps: readonly AuthoredStep[]): Scenario => ({
-  zablab: 1,
-  ensemble: { servers: 3 },
+  zablab: 3,
+  ensemble: { servers: 3, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }, ...steps],
 });
 const stepsOf = (...steps: readonly AuthoredStep[]) => resolveScenario(story(...steps)).run.steps.slice(3);

@@ -7,7 +7,12 @@ function outcome(starts: readonly (string | null)[], part: Partial<Scenario> = {
   const steps: Scenario['steps'] = starts.flatMap((at, index) =>
     at === null ? [] : [{ at, start: index + 1 }],
   );
-  const base: Scenario = { zablab: 1, ensemble: { servers: starts.length }, steps };
+  const base: Scenario = {
+    zablab: 3,
+    ensemble: { servers: starts.length },
+    network: { partitions: 'stall' },
+    steps,
+  };
   const found = firstQuorum(resolveScenario({ ...base, ...part }).run);
   return 'id' in found ? found.id : { leader: found.leader, inTime: found.inTime };
 }

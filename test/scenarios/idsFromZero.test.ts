@@ -5,7 +5,7 @@ import { readStory, resolveScenario, runScenario, type RunResult } from '../../a
 const run = (steps: string): RunResult =>
   runScenario(
     resolveScenario(
-      readStory(`{ zablab: 1, ensemble: { servers: [0, 1, 2] }, steps: [${steps}], until: 30s }`).scenario,
+      readStory(`{ zablab: 3, ensemble: { servers: [0, 1, 2] }, steps: [${steps}], until: 30s }`).scenario,
     ),
   );
 

@@ -10,7 +10,7 @@ import { isQuick } from '../support/amount.ts';
 /** Server 3 leads. A write takes three zxids, with the opening and the closing of its session. */
 const storyOf = (lines: readonly string[], ensemble: object = {}, until = '4s') =>
   resolveScenario({
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: 3, ...ensemble },
     steps: [{ at: '0s', start: 'all' }, ...['1s write 2 /x=1', ...lines].map(readIntervention)],
     until,
@@ -102,7 +102,7 @@ describe('an earlier disk is restored', () => {
     'has the backup after %i writes, and gets a %s',
     (count, mode) => {
       const scenario = resolveScenario({
-        zablab: 2,
+        zablab: 3,
         ensemble: { servers: 3, snapCount: 200 },
         steps: [
           { at: '0s', start: 'all' },

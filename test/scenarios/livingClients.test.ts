@@ -6,7 +6,13 @@ import { isQuick } from '../support/amount.ts';
 
 function rowsOf(steps: Scenario['steps'], until = '60s'): readonly TraceRow[] {
   const trace = new Trace(0);
-  const story: Scenario = { zablab: 1, ensemble: { servers: 3 }, steps, until };
+  const story: Scenario = {
+    zablab: 3,
+    ensemble: { servers: 3, clientExpiry: false },
+    network: { partitions: 'stall' },
+    steps,
+    until,
+  };
   runScenario(resolveScenario(story), { trace });
   return [...trace.rows()];
 }

@@ -133,7 +133,7 @@ function isBusy(action: Action<unknown>): boolean {
 
 it('a recorded expiry needs the id of a session', () => {
   const recorded = [{ t: 3, connection: 2, server: 1, expire: 'zablab' }];
-  const story = { zablab: 2, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 'all' }], recorded };
+  const story = { zablab: 3, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 'all' }], recorded };
   expect(errorOf(() => resolveScenario(checkScenario(story)))).toMatch(/expire.*"zablab"/);
 });
 

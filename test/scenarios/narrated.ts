@@ -31,7 +31,7 @@ export function threeServers(
     run: {
       zablab: 1,
       ensemble,
-      network: { latency, giveUpUs: 1_000, links: [] },
+      network: { latency, giveUpUs: 1_000, links: [], partitions: 'stall' },
       disk: {} as ResolvedScenario['run']['disk'],
       handOver: latency,
       seed: '1',

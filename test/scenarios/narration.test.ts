@@ -40,7 +40,7 @@ it('a server that is killed before its first vote is not among those that start'
     { at: '0s', start: 'all' },
     { at: '1ms', kill: 1 },
   ] as const;
-  const { lines } = narrated({ zablab: 2, ensemble: { servers: 3, startup: '20ms' }, steps, until: '1s' });
+  const { lines } = narrated({ zablab: 3, ensemble: { servers: 3, startup: '20ms' }, steps, until: '1s' });
   expect(transcript(keyLines(lines), 'en')).toMatch(/ s {2}2 and 3 start: round 1/);
 });
 
@@ -131,12 +131,13 @@ describe('a link between servers that the story does not name', () => {
   const cutLines = (startAt: string): readonly string[] =>
     keyLines(
       narrated({
-        zablab: 1,
+        zablab: 3,
         name: 'unnamed-link',
         title: { en: 'A link of the leader', 'zh-CN': '领导者的一条链路' },
         asks: { en: 'Which link is it?', 'zh-CN': '是哪一条？' },
         source: 'invented',
         ensemble: { servers: 3 },
+        network: { partitions: 'stall' },
         steps: [
           { at: startAt, start: 'all' },
           { at: '2s', cut: ['leader', 'a follower'] },

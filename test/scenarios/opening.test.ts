@@ -26,10 +26,10 @@ const named = (name: string): Scenario => storyNamed(name) as Scenario;
 
 /** Messages take long enough for a step to fall into the election. */
 const disturbed: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'disturbed',
   ensemble: { servers: 3 },
-  network: { latency: '150ms' },
+  network: { latency: '150ms', partitions: 'stall' },
   steps: [
     { at: '0s', start: 'all' },
     { at: '600ms', partition: [[3], [1, 2]] },

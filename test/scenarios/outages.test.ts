@@ -9,7 +9,7 @@ import { Trace } from '../../sim/index.ts';
 type Steps = Scenario['steps'];
 
 const run = (steps: Steps, until: string, ensemble: Scenario['ensemble'] = { servers: 3 }): RunResult =>
-  runScenario(resolveScenario({ zablab: 1, ensemble, steps, until }));
+  runScenario(resolveScenario({ zablab: 3, ensemble, network: { partitions: 'stall' }, steps, until }));
 
 /** Seconds, and the reason; without the first election. */
 const outages = ({ outages: all }: RunResult): readonly unknown[] =>
@@ -37,8 +37,9 @@ describe('outages', () => {
 
   it('can be expected to be short, or long', () => {
     const story: Scenario = {
-      zablab: 1,
+      zablab: 3,
       ensemble: { servers: 3 },
+      network: { partitions: 'stall' },
       steps: [
         { at: '0s', start: 'all' },
         { at: '5s', kill: [1, 2], for: '4s' },
@@ -128,7 +129,7 @@ describe('outages', () => {
     const write = { at: '2s', write: { path: '/x', value: '1', through: 3 }, optional: true } as const;
     const steps: Steps = [{ at: '0s', start: 'all' }, fault, write];
     const claim = always(({ writable, atMs }) => writable || atMs < 1_000);
-    const story: Scenario = { zablab: 2, ensemble: { servers: 3 }, steps, until: '7s' };
+    const story: Scenario = { zablab: 3, ensemble: { servers: 3 }, steps, until: '7s' };
     expect(() => assertHolds(story, { claim })).toThrow(/writable.*false/);
   });
 
@@ -184,7 +185,13 @@ describe('outages', () => {
       { at: '5s', kill: 3, for: '8s' },
       { ...writes, write: { path: '/x', value: '1', through: 'leader' } },
     ];
-    const scenario = resolveScenario({ zablab: 1, ensemble, steps, until: '20s' });
+    const scenario = resolveScenario({
+      zablab: 3,
+      ensemble,
+      network: { partitions: 'stall' },
+      steps,
+      until: '20s',
+    });
     const trace = new Trace(0);
     const [, outage] = runScenario(scenario, { trace }).outages;
     const times = [...trace.rows()].filter(({ kind }) => kind === 'committed').map(({ t }) => t);

@@ -10,7 +10,7 @@ const hosts = (...ids: readonly number[]): readonly string[] =>
   ids.map((id) => `server.${id}=zoo${id}:2888:3888`);
 
 const run = (story: Partial<Scenario> & Pick<Scenario, 'ensemble' | 'steps'>): RunResult =>
-  runScenario(resolveScenario(readStory(JSON.stringify({ zablab: 1, ...story })).scenario));
+  runScenario(resolveScenario(readStory(JSON.stringify({ zablab: 3, ...story })).scenario));
 
 const broken = ({ properties }: RunResult): readonly string[] =>
   properties.filter(({ mood, held }) => mood !== 'sometimes' && !held).map(({ name }) => name);
@@ -164,7 +164,14 @@ describe('what a quorum had before the run', () => {
 
 describe('a zoo.cfg that a start brings', () => {
   const of = (step: object): string =>
-    errorOf(JSON.stringify({ zablab: 1, ensemble: { zooCfg: old }, steps: [{ at: '0s', ...step }] }));
+    errorOf(
+      JSON.stringify({
+        zablab: 3,
+        ensemble: { zooCfg: old },
+        network: { partitions: 'stall' },
+        steps: [{ at: '0s', ...step }],
+      }),
+    );
 
   it('is refused where the server would not start, or lists a server that is not there', () => {
     expect(of({ start: 1, zooCfg: old })).toBe('no error');

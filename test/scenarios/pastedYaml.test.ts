@@ -8,7 +8,7 @@ import { folderWith, zablab } from '../cli/terminal.ts';
 import { errorOf, good, withLine } from './errorOf.ts';
 
 const story = `# Two writes
-zablab: 2
+zablab: 3
 title: Two writes, one after another
 answer: |
   first

@@ -14,8 +14,9 @@ import { Trace, type TraceRow } from '../../sim/index.ts';
 import { errorOf, good, withLine } from './errorOf.ts';
 
 const story = (...steps: readonly AuthoredStep[]): Scenario => ({
-  zablab: 1,
+  zablab: 3,
   ensemble: { servers: 3 },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }, ...steps],
   until: '3s',
 });

@@ -120,8 +120,9 @@ describe('the faults that make sense', () => {
   it('leave out only what does nothing', () => {
     // As the facts above: 2 without power, 3 paused, its disk full and failing; 1 and 3 cut off from each other.
     const story: Scenario = {
-      zablab: 1,
+      zablab: 3,
       ensemble: { servers: 4 },
+      network: { partitions: 'stall' },
       steps: [
         { at: '0s', start: 'all' },
         { at: '1s', powerOff: 2 },

@@ -9,8 +9,9 @@ import { good, withLine } from './errorOf.ts';
 
 const resolved = (text: string) => resolveScenario(readStory(text).scenario);
 const story = (part: Partial<Scenario>): Scenario => ({
-  zablab: 1,
+  zablab: 3,
   ensemble: { servers: 3 },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }],
   ...part,
 });
@@ -42,7 +43,7 @@ title: Something else
 asks: { zh-CN: 为什么, en: Why }
 ensemble: { tickTime: 2000, servers: [5, 3, 1, 2, 4] }
 name: another
-zablab: 1
+zablab: 3
 `;
     expect(digestOf(resolved(retold).run)).toBe(digestOf(resolved(good).run));
     expect(digestOf(resolved(withLine('seed: "2"')).run)).not.toBe(digestOf(resolved(good).run));
@@ -50,7 +51,7 @@ zablab: 1
 
   it('is the same for YAML, for JSON and for TypeScript', () => {
     const value: Scenario = {
-      zablab: 1,
+      zablab: 3,
       name: 'my-story',
       ensemble: { servers: 5, tickTime: 2000 },
       steps: [{ at: '0s', start: 'all', apart: '1s' }],

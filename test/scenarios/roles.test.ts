@@ -90,7 +90,7 @@ describe('in --do', () => {
   });
 });
 
-const storyWith = (step: string, expected = '{ leader: any }'): string => `zablab: 2
+const storyWith = (step: string, expected = '{ leader: any }'): string => `zablab: 3
 ensemble: { servers: 3, tickTime: 100 }
 steps:
   - { at: 0s, start: all }

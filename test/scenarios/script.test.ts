@@ -51,7 +51,7 @@ const steps: readonly AuthoredStep[] = [
 
 describe('the verbs that stories are written in', () => {
   it('return plain data: what they build is the story that YAML would be', () => {
-    const story: Scenario = { zablab: 1, ensemble: { servers: 3 }, steps };
+    const story: Scenario = { zablab: 3, ensemble: { servers: 3 }, network: { partitions: 'stall' }, steps };
     expect(readStory(JSON.stringify(story)).scenario).toEqual(checkScenario(story));
     expect(resolveScenario(story).run.steps).toHaveLength(21);
   });

@@ -177,7 +177,7 @@ describe('a setting that cannot be made is answered with the option to blame and
 });
 
 describe('an end before the last step', () => {
-  const story = readStory(`zablab: 1
+  const story = readStory(`zablab: 3
 ensemble: { servers: 5 }
 steps:
   - { at: 0s, start: all, apart: 1s }

@@ -4,7 +4,7 @@ import { type AuthoredStep, resolveScenario, runScenario, type Scenario } from '
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3 },
   steps: [{ at: '0s', start: 'all' }, ...steps],
   ...more,

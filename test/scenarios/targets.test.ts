@@ -13,8 +13,9 @@ import { errorOf, withLine } from './errorOf.ts';
 
 /** Server 3 leads; 4 observes; 1 comes back at 3 s, and is up to date after all others. */
 const base: Scenario = {
-  zablab: 1,
+  zablab: 3,
   ensemble: { servers: 4, observers: [4] },
+  network: { partitions: 'stall' },
   steps: [
     { at: '0s', start: 'all' },
     { at: '2s', kill: 1, for: '1s' },

@@ -77,9 +77,10 @@ describe('a story as the text of a file', () => {
     await fc.assert(
       fc.property(value, (text) => {
         expectSameAgain({
-          zablab: 1,
+          zablab: 3,
           title: { en: `a${text}` },
           ensemble: { servers: 1 },
+          network: { partitions: 'stall' },
           steps: [{ at: '1s', write: { path: '/a', value: text, through: 1 } }],
         });
       }),

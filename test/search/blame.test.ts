@@ -30,7 +30,7 @@ function inquiryOf(story: Scenario, harm?: 'split-brain' | 'lost-write') {
 }
 
 /** Without `stale-vote-for-joiner` its two leaders have different epochs, but the write is lost all the same. */
-const TWO_SUSPECTS = readStory(`zablab: 2
+const TWO_SUSPECTS = readStory(`zablab: 3
 ensemble: { servers: [2, 3, 4], observers: [4], spare: [5, 6], tickTime: 200 }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -86,7 +86,7 @@ it('marks the count that a wrong quorum accepts, and not what the server does ne
 });
 
 it('violates "nothing answered is lost" if the old leader answers after the new one is established', () => {
-  const { scenario } = readStory(`zablab: 2
+  const { scenario } = readStory(`zablab: 3
 ensemble: { servers: 3, spare: [4], reconfigEnabled: true, release: 3.9.5 }
 steps:
   - { at: 0s, start: [1, 2, 3] }
@@ -104,9 +104,9 @@ until: 16s`);
   expect(found?.finding.values).toMatchObject({ server: 3, leader: 1, epoch: 2 });
 });
 
-const LATE_SYNC = readStory(`zablab: 1
+const LATE_SYNC = readStory(`zablab: 3
 ensemble: { servers: 3, tickTime: 200, release: 3.8.0 }
-network: { latency: 1ms }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }
 handOver: 5ms
 steps:
@@ -138,7 +138,7 @@ it('says of a commit that is not on the disks of its quorum just that', () => {
 
 it('marks the first line that shows a bug which acts without a line', () => {
   const { explanation } = inquire(
-    ...leaderless(`zablab: 2
+    ...leaderless(`zablab: 3
 ensemble: { servers: 3, release: 3.5.9 }
 bugs: fixed
 steps:
@@ -151,7 +151,7 @@ until: 6s`),
 });
 
 it('gives a story without a leader no later end for each step that shrinking removes', () => {
-  const { scenario } = readStory(`zablab: 2
+  const { scenario } = readStory(`zablab: 3
 ensemble: { servers: 3, release: 3.5.9 }
 bugs: fixed
 steps:

@@ -150,7 +150,7 @@ const REFUSED = [
   `${WRONG_RESULT}    message: x\n    after: create\n`,
   `${WRONG_RESULT}    message: [a]\n`,
   `${WRONG_RESULT}    faults: x\n`,
-  'zablab: 2\nensemble: { servers: 3 }\n',
+  'zablab: 3\nensemble: { servers: 3 }\n',
 ];
 
 it('refuses a wrong list', async () => {
@@ -166,7 +166,7 @@ it('refuses a wrong list', async () => {
 it('check skips the list in a folder', async () => {
   const { zablab } = laboratory({
     'known.yaml': 'accepted: 1\nfailures: []\n',
-    'story.yaml': 'zablab: 2\nensemble: { servers: 1 }\nsteps: [{ at: 0s, start: all }]\n',
+    'story.yaml': 'zablab: 3\nensemble: { servers: 1 }\nsteps: [{ at: 0s, start: all }]\n',
   });
   const { out } = await zablab('check', '.', '--no-built-in', '--json');
   expect(JSON.parse(out)).toMatchObject({ ok: true, wrong: 0, passed: 1 });
@@ -175,7 +175,7 @@ it('check skips the list in a folder', async () => {
 it('report repeats an unmet expectation by its search', async () => {
   const { zablab } = laboratory({
     'story.yaml':
-      'zablab: 2\nensemble: { servers: 3 }\nuntil: 1s\nsteps: [{ at: 0s, start: all }]\nexpect: [{ leader: 1 }]\n',
+      'zablab: 3\nensemble: { servers: 3 }\nuntil: 1s\nsteps: [{ at: 0s, start: all }]\nexpect: [{ leader: 1 }]\n',
   });
   await zablab('fuzz', 'story.yaml', '--runs', '1', '--workers', '1', '--results', 'r.ndjson');
   expect((await zablab('report', 'r.ndjson', '--strict')).out).toMatch(
@@ -186,7 +186,7 @@ it('report repeats an unmet expectation by its search', async () => {
 it('an unmet expectation under --exec has its place, also in the report, and nothing to explain', async () => {
   const { zablab } = laboratory({
     'story.yaml':
-      'zablab: 2\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]\nexpect: [{ leader: 1 }]\n',
+      'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]\nexpect: [{ leader: 1 }]\n',
   });
   const search = await zablab('fuzz', 'story.yaml', '--exec', client('plain'), '--results', 'r.ndjson');
   for (const { code, out } of [search, await zablab('report', 'r.ndjson', '--strict')]) {

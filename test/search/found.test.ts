@@ -6,7 +6,7 @@ import type { ZabObservation } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 
 const story = (changes: Pick<Scenario, 'ensemble' | 'steps'> & Partial<Scenario>): Scenario => ({
-  zablab: 1,
+  zablab: 3,
   until: '20s',
   ...changes,
 });
@@ -195,7 +195,7 @@ it.each(['pause', 'powerOff'])(
       { at: '1s', cut: [2, 3], for: '2s' },
       { at: '3s', [verb]: 2 },
     ];
-    const story = { zablab: 2, ensemble: { servers: 3 }, network: { latency: '1ms' }, steps, until: '20s' };
+    const story = { zablab: 3, ensemble: { servers: 3 }, network: { latency: '1ms' }, steps, until: '20s' };
     const { run, failure } = playStory(resolveScenario(story as Scenario));
     expect(failure).toBeNull();
     expect(run.verdicts().find(({ name }) => name === 'timeouts are kept')?.exercised).toBeGreaterThan(0);

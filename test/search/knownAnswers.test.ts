@@ -13,7 +13,16 @@ import type { Scenario } from '../../api/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 
 async function endOf(main: Main, settings: object, steps: Scenario['steps'] = [{ at: '0s', start: 'all' }]) {
-  const { end } = await playProgram(main, { zablab: 1, ensemble: { servers: 3, ...settings }, steps }, {});
+  const { end } = await playProgram(
+    main,
+    {
+      zablab: 3,
+      ensemble: { servers: 3, clientExpiry: false, ...settings },
+      network: { partitions: 'stall' },
+      steps,
+    },
+    {},
+  );
   return end.type === 'failed' ? String(end.error) : end.type;
 }
 

@@ -10,7 +10,7 @@ import { answerFor } from '../../search/added/answer.ts';
 import { storySubject } from '../../search/subjects/stories.ts';
 
 const storyOf = (ensemble: object, steps: Scenario['steps'], rest: Partial<Scenario> = {}): Scenario => ({
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3, tickTime: 200, ...ensemble },
   steps: [{ at: '0s', start: 'all' }, ...steps],
   until: '5s',

@@ -10,7 +10,7 @@ const CUT = '{ at: 20s, partition: [[1, 2], [3]] }, { at: 20s, restart: [1, 2] }
 
 function searchOf(steps: string, ensemble = 'servers: 3', seed = '1') {
   const story = readStory(
-    `{ zablab: 2, seed: "${seed}", ensemble: { ${ensemble} }, steps: [{ at: 0s, start: all }, ${steps}], until: 35s }`,
+    `{ zablab: 3, seed: "${seed}", ensemble: { ${ensemble} }, steps: [{ at: 0s, start: all }, ${steps}], until: 35s }`,
   ).scenario;
   const plain = storySubject(story);
   return { story, plain, subject: withOverlaps(plain), drawn: { story, kept: story.steps.length } };

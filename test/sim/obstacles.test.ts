@@ -149,7 +149,7 @@ describe('a cut of the way back', () => {
       network,
       faults: [
         [5 * MS, { kind: 'cut', from: 1, to: 2, ways: 'both' }],
-        [15 * MS, { kind: 'partition', sides: [[1, 2]] }],
+        [15 * MS, { kind: 'heal', between: [1, 2] }],
         [15 * MS, { kind: 'cut', from: 2, to: 1, ways: 'one' }],
       ],
     });

@@ -4,9 +4,9 @@ import { at, type Scenario, start, write } from '../../api/index.ts';
 const CLIENTS = 10;
 
 export const busyRun: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'busy',
-  network: { latency: '40ms..60ms' },
+  network: { latency: '40ms..60ms', partitions: 'stall' },
   ensemble: { servers: 5, clients: CLIENTS },
   steps: [
     at('0s', start('all')),

@@ -187,11 +187,11 @@ describe('a file that is opened', () => {
 
   it.each([
     ['empty.yaml', '', 'empty.yaml:1:1: expected a story'],
-    ['bad.yaml', 'zablab: 1\nensemble: {servers: 3}\nsteps:\n  - {at: 1s, kil: 3}\n', 'bad.yaml:4:14: '],
-    ['proto.json', '{"__proto__": {"polluted": 1}, "zablab": 1}', 'proto.json:1:2: '],
+    ['bad.yaml', 'zablab: 3\nensemble: {servers: 3}\nsteps:\n  - {at: 1s, kil: 3}\n', 'bad.yaml:4:14: '],
+    ['proto.json', '{"__proto__": {"polluted": 1}, "zablab": 3}', 'proto.json:1:2: '],
     ['deep.yaml', '['.repeat(20_000), 'deep.yaml:1:'],
-    ['aliases.yaml', 'zablab: 1\na: &a [x,x,x,x]\nb: &b [*a,*a,*a,*a]\n', 'aliases.yaml:2:1: '],
-    ['html.yaml', 'zablab: 1\n<img src=x onerror=alert(1)>: 1\n', 'html.yaml:2:1: '],
+    ['aliases.yaml', 'zablab: 3\na: &a [x,x,x,x]\nb: &b [*a,*a,*a,*a]\n', 'aliases.yaml:2:1: '],
+    ['html.yaml', 'zablab: 3\n<img src=x onerror=alert(1)>: 1\n', 'html.yaml:2:1: '],
     ['no.zsim', '{"capsule": 1}', 'no.zsim:1:1: '],
     ['nothing.zsim', '', 'nothing.zsim'],
   ])('that is wrong (%s) gives one line with the position', async (name, text, expected) => {
@@ -207,7 +207,7 @@ describe('a file that is opened', () => {
   });
 
   it.each([
-    ['zablab: 1\n', STORY_BYTES_MAX],
+    ['zablab: 3\n', STORY_BYTES_MAX],
     ['{"capsule": 1', CAPSULE_BYTES_MAX],
   ])('that begins with %j and never ends is read only up to its limit', async (beginning, bytesMax) => {
     const blanks = new Uint8Array(1 << 20).fill(32);

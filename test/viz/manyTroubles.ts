@@ -36,9 +36,10 @@ import {
 } from '../../api/index.ts';
 
 export const manyTroubles: ResolvedScenario = resolveScenario({
-  zablab: 1,
+  zablab: 3,
   name: 'many-troubles',
-  ensemble: { servers: 6, observers: [6], clients: 2, tickTime: 300 },
+  ensemble: { servers: 6, observers: [6], clients: 2, tickTime: 300, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [
     at('0s', start('all')),
     at('1s', write('/a', '1', 1)),

@@ -15,7 +15,7 @@ const { words } = await loadSpeech('en', true);
 
 /** Slow disks keep the change pending for a second. */
 const story: Scenario = {
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3, spare: [4, 5] },
   steps: [
     { at: '0s', start: [1, 2, 3] },

@@ -5,14 +5,12 @@ import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
 import type { RunRequest, TraceExport } from '../trace/protocol.ts';
 import { rowAt } from '../trace/rows.ts';
 import type { ExecutedRun } from './executeWith.ts';
-import { changed } from '../../scenarios/run/upgraded.ts';
-import { storyOfSource } from './runStory.ts';
+import { storyOfRequest } from './runStory.ts';
 import { BUILD, VERSION } from '../../scenarios/run/version.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
 
 /** @returns A story file, with the changes and interventions of the run in it. */
-export const storyText = (request: RunRequest): string =>
-  writeStory(changed(storyOfSource(request.source), request));
+export const storyText = (request: RunRequest): string => writeStory(storyOfRequest(request));
 
 /** Longer traces are cut: browsers lose what is much larger. */
 const TRACE_CHARACTERS_MAX = 100_000_000;
@@ -58,7 +56,7 @@ export function traceFile(
     endedAtMs: summary.endedAtUs / 1_000,
     trace: TRACE_VERSION,
     build: BUILD,
-    scenario: changed(storyOfSource(request.source), request),
+    scenario: storyOfRequest(request),
     run: scenario.run,
   };
   return {

@@ -4,6 +4,7 @@ import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
 import type { Capsule } from '../../search/capsule/capsule.ts';
 import { capsuleFromLink } from '../../search/capsule/link.ts';
 import { memoryLink } from '../trace/memoryLink.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 /** A failure is replayed at one go, some times over: a longer one would keep everything else waiting. Those that are found are a hundred times shorter. */
 export const REPLAY_EVENTS_MAX = 200_000;
@@ -28,7 +29,11 @@ export function rememberCapsule(capsule: Capsule): string {
 }
 
 /** @throws ScenarioError where this is not such a link. */
-export const storyInLink = (link: string): Scenario => stories.get(link) ?? storyFromLink(link);
+export function storyInLink(link: string): Scenario {
+  const story = stories.get(link) ?? migrated(storyFromLink(link));
+  stories.set(link, story);
+  return story;
+}
 
 /** @throws ScenarioError where this is not such a link. */
 export const capsuleInLink = (link: string): Capsule =>

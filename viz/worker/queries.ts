@@ -16,7 +16,7 @@ export const answerers: Answerers = {
     (await import('./runStory.ts')).interventionPlace(request, us, events),
   opened: async ({ files }) => (await import('./openFiles.ts')).openFiles(files),
   exercise: async ({ name, changes }) =>
-    (await import('../../scenarios/run/markExercise.ts')).conditionsMet(name, changes),
+    (await import('../../scenarios/run/markExercise.ts')).conditionsMet(name, changes, changes.source),
   story: async ({ request }) => (await import('./exports.ts')).storyText(request),
   inspected: async (asked, executed) => {
     const { inspect } = await import('./inspect/inspect.ts');

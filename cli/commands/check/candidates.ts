@@ -151,7 +151,7 @@ function requireUsed(
 /** A value that no story takes is reported once, not for each file. */
 function requireValid(changes: Changes): void {
   applySettings(
-    { zablab: 1, ensemble: { servers: SERVERS_MAX }, steps: [{ at: '0s', start: 'all' }], until: '1000h' },
+    { zablab: 3, ensemble: { servers: SERVERS_MAX }, steps: [{ at: '0s', start: 'all' }], until: '1000h' },
     settingsOf(changes),
   );
 }

@@ -28,7 +28,7 @@ import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { warnOfStory } from '../../stories/warnings.ts';
+import { warnOfReleases } from '../../stories/warnings.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
@@ -69,7 +69,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
   const { search } = exploration;
   const name = story.name ?? fallbackName;
-  warnOfStory(story, word, context);
+  warnOfReleases([story], word, context);
   const searched: Omit<Explored, 'account'> = {
     story: name,
     bound,

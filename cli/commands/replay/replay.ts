@@ -29,7 +29,7 @@ import { informed } from '../../output/strict.ts';
 import { replayCommand } from './declaration.ts';
 import { replayMessage } from './texts.ts';
 import { buildName } from '../../../scenarios/run/version.ts';
-import { warnOfStory } from '../../stories/warnings.ts';
+import { warnOfReleases } from '../../stories/warnings.ts';
 
 type ReplayOptions = OptionsOf<typeof replayCommand>;
 
@@ -47,7 +47,7 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
   const capsule = capsuleIn(openFile(word, takes, io));
   try {
     const played = replayCapsule(capsule);
-    warnOfStory(capsule.story, word, context);
+    warnOfReleases([capsule.story], word, context);
     const knownBug = knownBugOfReplay(capsule, played);
     const broken = played.breaks
       ? brokenRunOfCapsule(capsule, { fallbackName: 'capsule', path: word }, played)

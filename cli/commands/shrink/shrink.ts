@@ -30,7 +30,7 @@ import type { shrinkCommand } from './declaration.ts';
 import { shrinkMessage } from './texts.ts';
 import { shrinkInThread } from '../../search/shrinking.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
-import { warnOfStory } from '../../stories/warnings.ts';
+import { warnOfReleases } from '../../stories/warnings.ts';
 import { isLink } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { faultLimitsOf } from '../../search/faultOptions.ts';
 import { asWritten } from '../../../scenarios/story/origin.ts';
@@ -47,7 +47,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   const found = findStory(word, io);
   const [sought, limits] = [soughtBy(options.find), faultLimitsOf(options)];
   const changed = withEnd(found, options);
-  warnOfStory(changed.scenario, word, context);
+  warnOfReleases([changed.scenario], word, context);
   const broken = brokenRunOf(changed, sought.property);
   if (broken === null && options.find !== undefined)
     throw notFound(sought, [word, ...wordsOf(options)], 'fuzz');

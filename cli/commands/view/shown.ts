@@ -14,7 +14,7 @@ import { InputError } from '../../terminal/errors.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
-import { warnOfStory } from '../../stories/warnings.ts';
+import { warnOfReleases } from '../../stories/warnings.ts';
 import { withChanges } from '../../stories/prepareRun.ts';
 
 /** @throws InputError if a file is wrong, or the files do not belong together. */
@@ -52,7 +52,7 @@ export async function shownFor(
       for (const line of storyIn(input).warningsIn?.(context.language) ?? [])
         context.io.stderr.write(`${oneLine(line)}\n`);
     if (STORY_KINDS.some((kind) => kind === input.kind))
-      warnOfStory(withChanges(storyIn(input), options).scenario, input.shown, context);
+      warnOfReleases([withChanges(storyIn(input), options).scenario], input.shown, context);
     return parameters;
   }
   const [option] = wordsOf(options);

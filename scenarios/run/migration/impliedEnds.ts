@@ -11,17 +11,18 @@ import { allInForce, faultsOn } from '../../../sim/faults/inForce.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { originOf, withOrigin } from '../../story/origin.ts';
-import { type Fields, stepOf } from '../../story/parts.ts';
+import { changed, type Fields, stepOf } from '../../story/parts.ts';
 import { castOf } from '../../story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
-import { faultsBehind, resolveSteps } from '../../story/resolve/resolveSteps.ts';
+import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import type { Cast } from '../../story/resolve/servers.ts';
 import { TIME_US_MAX } from '../../story/syntax/time.ts';
 import { duration } from '../../text/format.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { ZabRun } from '../runWith.ts';
 import { beginningOf, endOf } from './stepsOfEntries.ts';
-import { kernelOf } from './kernelOf.ts';
+import { kernelOf } from '../waiting/obstacles.ts';
+import { sourcesOf } from './sources.ts';
 
 /** A flap begins with its link down, so one that was ended by the way waits for its next turn. */
 interface WaitingFlap {
@@ -33,26 +34,28 @@ interface WaitingFlap {
 export class ImpliedEnds {
   /** In the order in which they happen. One that begins a fault again has the origin of that fault's step. */
   readonly steps: AuthoredStep[] = [];
-  /** The written steps whose flaps a newer cut has taken over. What met that cut counted as their effect, too. */
-  readonly takenOver = new Set<number>();
+  /** Those that must come before the other ends of their instant. The story has to be played again with them. */
+  readonly early: AuthoredStep[] = [];
   /** The entries that the old rules have ended. Each entry has a `Thing` of its own, which its copies keep. */
   private readonly ended = new Set<Thing>();
   /** Servers that the end of a kill or a power failure has left down. */
   private readonly leftDown = new Set<number>();
   private flaps: readonly WaitingFlap[] = [];
-  private readonly sources = new Map<Fault, AuthoredStep | undefined>();
+  private readonly sources: Map<Fault, AuthoredStep | undefined>;
+  private readonly story: Scenario;
+  private readonly judgedUs: number;
   private readonly run: ZabRun;
   private readonly cast: Cast;
   /** `letGo` is valid only beside a `hold`, and `heal: all` does more beside an `isolate`. */
   private readonly context: readonly AuthoredStep[];
 
-  constructor(story: Scenario, { run: { steps }, asked }: ResolvedScenario, run: ZabRun) {
+  constructor(story: Scenario, resolved: ResolvedScenario, run: ZabRun) {
     this.run = run;
     this.cast = { ...castOf(story), isServing: story.recorded !== undefined };
     this.context = story.steps.filter((step) => 'hold' in step || 'isolate' in step);
-    for (const [index, { action }] of steps.entries())
-      for (const fault of action.do === 'fault' ? faultsBehind(action.fault) : [])
-        this.sources.set(fault, story.steps[asked?.sources?.[index] ?? -1]);
+    this.sources = sourcesOf(resolved);
+    this.story = story;
+    this.judgedUs = resolved.run.expectAtUs ?? resolved.run.untilUs;
   }
 
   /** When `write` must be called although no event happens. */
@@ -62,7 +65,7 @@ export class ImpliedEnds {
 
   /** @param fault - From the row of a fault that has just happened. */
   note(fault: Fault): void {
-    const world = kernelOf(this.run);
+    const world = kernelOf(this.run.world);
     const overlap = overlapIn(fault);
     if (fault.kind === 'start' && overlap?.isEnd === true) this.leftDown.add(Number(fault.process));
     if (fault.kind === 'start' || fault.kind === 'kill' || fault.kind === 'powerOff') return;
@@ -76,18 +79,15 @@ export class ImpliedEnds {
     for (const { on } of overlap?.lasting ?? []) this.ended.add(on);
     for (const { on, value } of effects) {
       const entries = value === null ? [] : faultsOn(world, on);
-      for (const entry of entries.filter((older) => !equalValues(older.value, entries.at(-1)?.value))) {
-        this.ended.add(entry.on);
-        const origin = originOf(this.sources.get(entry.by.asked));
-        if (entry.fault.kind === 'flap' && origin) this.takenOver.add(origin.index);
-      }
+      for (const older of entries)
+        if (!equalValues(older.value, entries.at(-1)?.value)) this.ended.add(older.on);
     }
   }
 
   /** Takes the steps that are due. None can stand between two steps or recorded inputs of one instant, so they follow the last. */
   write(): void {
     const { run, ended, leftDown } = this;
-    const world = kernelOf(run);
+    const world = kernelOf(run.world);
     if (ended.size + leftDown.size + this.flaps.length === 0 || run.isDueNow) return;
     for (const { entry, action } of this.flaps.filter(({ atUs }) => atUs <= world.nowUs))
       this.begin(entry, action);
@@ -103,7 +103,7 @@ export class ImpliedEnds {
 
   /** Whether an ended entry makes a difference. While a newer fault hides it, a step that ends both would. */
   private shows({ on, value, strength }: InForce): boolean {
-    const world = kernelOf(this.run);
+    const world = kernelOf(this.run.world);
     const entries = faultsOn(world, on);
     if (!entries.some((entry) => entry.on === on)) return false;
     if (on.kind === 'hang' && world.states().isPaused(on.process)) return false;
@@ -153,6 +153,13 @@ export class ImpliedEnds {
     const unfolded = unlessThrown(ScenarioError, () => resolveSteps([step, ...this.context], this.cast));
     if (!unfolded) return false;
     this.steps.push(step);
+    // The final expectations are judged, and a server that starts looks names up, before a step with `behind` can happen.
+    const { nowUs, processes } = kernelOf(run.world);
+    const isEarly =
+      nowUs === this.judgedUs ||
+      ('restoreName' in action && processes.some((server) => server?.startedUs === nowUs));
+    const early = changed(step, { behind: undefined });
+    if (isEarly && !this.story.steps.some((other) => equalValues(other, early))) this.early.push(early);
     for (const { step: planned, isEnd, path } of unfolded.steps) {
       if (path[1] !== 0 || planned.action.do !== 'fault') continue;
       this.sources.set(planned.action.fault, source);

@@ -18,7 +18,7 @@ import { isWritten } from '../../story/shape/checkScenario.ts';
 import { duration } from '../../text/format.ts';
 import { endAheadOf, isProcedure, unwatched } from '../steadyEnd.ts';
 import { withIdleCopies } from '../written/idleCopies.ts';
-import { watchIdleSteps } from './idleSteps.ts';
+import { type OldEffects, watchEffects } from './effects.ts';
 import { ImpliedEnds } from './impliedEnds.ts';
 import { withCurrentRecording } from './recording.ts';
 import { rewritesOf } from './rewrites.ts';
@@ -28,20 +28,26 @@ import { countingLate, type Firing, firingsIn, sharedTriggersOf, withFirings } f
 /** A story whose servers loop must not hold up its reader. */
 const EVENTS_MAX = 2_000_000;
 
+/** The story of a program may end only after 1,000 hours. */
+const AFTER_LAST_STEP_US = 3_600_000_000;
+
+/** The story of a capsule only has to fail, whichever of its steps have no effect. */
+type Kept = 'verdict' | 'failure';
+
 const stored = new WeakMap<Scenario, Scenario>();
 
 /**
  * @returns A story of format 3 with the same run. One with `roll`, `sites`, `forEach` or `zooCfgFile` is left to `casesOf`.
  * @throws ScenarioError at the first mistake of an older story, with its path in that story.
  */
-export function migrated(given: PlainStory): Scenario {
+export function migrated(given: PlainStory, keeps: Kept = 'verdict'): Scenario {
   const old = asScenario(given);
   const { zablab } = Object(old) as Partial<Scenario>;
   if (isWritten(old)) return old;
   if (zablab !== 1 && zablab !== 2) return withCurrentRecording(old);
   resolveScenario(old);
   const story = withCurrentRecording({ ...old, zablab: 3, ...(zablab === 1 && defaultsOfFormat1(old)) });
-  const result = mayDiffer(story) ? withOldRules(story) : story;
+  const result = mayDiffer(story) ? withOldRules(story, keeps) : story;
   // The inputs of an old recording have passwords, so they are not kept.
   stored.set(result, story.recorded === old.recorded ? old : { ...story, zablab });
   return result;
@@ -77,18 +83,18 @@ function mayDiffer({ steps, ensemble, recorded = [] }: Scenario): boolean {
   );
 }
 
-function withOldRules(story: Scenario): Scenario {
+function withOldRules(story: Scenario, keeps: Kept): Scenario {
   // Messages name the step that the user wrote.
   const steps = story.steps.map((step, index) => withOrigin(step, originOf(step) ?? { index, part: step }));
-  const { latest, ends, idle } = rewritten({ ...story, steps });
-  const added = ends.steps;
-  if (latest.steps === steps && added.length + idle.length + ends.takenOver.size === 0)
+  const { latest, added, ...effects } = rewritten({ ...story, steps });
+  const { idle, counted } = keeps === 'verdict' ? effects : { idle: [], counted: new Set<number>() };
+  if (latest.steps === steps && added.length + idle.length + counted.size === 0)
     return { ...latest, steps: story.steps };
   // A fault that was begun again may have its effect only then.
-  const again = new Set(added.map((step) => originOf(step)?.index));
+  const again = new Set(added.flatMap((step) => originOf(step)?.index ?? []));
   const whole = withIdleCopies({ ...latest, steps: [...optional(latest.steps, again), ...added] });
-  const shown = idle.filter((step) => !again.has(originOf(step)?.index));
-  return withEndOf(story, { ...whole, steps: [...optional(whole.steps, ends.takenOver), ...shown] });
+  const shown = idle.filter((step) => !again.has(originOf(step)?.index ?? -1));
+  return withEndOf(story, { ...whole, steps: [...optional(whole.steps, counted), ...shown] });
 }
 
 /** @param indices - Of written steps. */
@@ -96,40 +102,45 @@ const optional = (steps: readonly AuthoredStep[], indices: ReadonlySet<number | 
   steps.map((step) => (indices.has(originOf(step)?.index) ? changed(step, { optional: true }) : step));
 
 /** Plays the story again after each change, until it needs only added steps. */
-function rewritten(story: Scenario): { latest: Scenario; ends: ImpliedEnds; idle: readonly AuthoredStep[] } {
+function rewritten(story: Scenario): OldEffects & { latest: Scenario; added: readonly AuthoredStep[] } {
   const resolved = resolveScenario(story);
   const isShared = sharedTriggersOf(resolved).length > 0;
-  const { run, next, ends, firings, idleSteps } = played(story, resolved, countingLate);
+  const { run, next, ends, firings, effects } = played(story, resolved, countingLate);
   if (next !== null) return rewritten(next);
   if (isShared && !equalValues(firings, played(story, resolved, zab).firings))
     return rewritten(withFirings(story, resolved, run, firings));
-  return { latest: story, ends, idle: idleSteps() };
+  return { latest: story, added: ends.steps, ...effects() };
 }
 
 function played(story: Scenario, resolved: ResolvedScenario, protocol: typeof countingLate) {
   const run = Object.assign(unwatched(resolved, protocol), { eventsMax: EVENTS_MAX });
-  const idleSteps = watchIdleSteps(resolved, run);
+  const effects = watchEffects(resolved, run);
   const ends = new ImpliedEnds(story, resolved, run);
   const rewrites = rewritesOf(story, resolved);
   const firings: Firing[] = [];
   let next = null as Scenario | null;
   function playUntil(untilUs: number): void {
     while (next === null && !run.isCutShort) {
-      if (run.step(Math.min(untilUs, ends.dueUs - 1)) || (run.isDueNow && run.step(run.world.nowUs))) {
+      const isDue = run.isDueNow;
+      if (run.step(isDue ? run.world.nowUs : Math.min(untilUs, ends.dueUs - 1))) {
         for (const { kind, data } of run.world.seen) if (kind === 'fault') ends.note(data as Fault);
         firings.push(...firingsIn(run));
         for (const rewrite of rewrites) next ??= rewrite(run);
-      } else if (ends.dueUs <= untilUs) run.world.waitUntil(ends.dueUs);
-      else return run.advance(untilUs);
+      } else if (!isDue) {
+        if (ends.dueUs > untilUs) return run.advance(untilUs);
+        run.world.waitUntil(ends.dueUs);
+      }
       ends.write();
+      if (ends.early.length > 0) next ??= { ...story, steps: [...story.steps, ...ends.early] };
     }
   }
   // The run of the migrated story reports an assertion that fails.
   caught(AssertionError, () => {
-    playUntil(resolved.run.untilUs);
+    const lastUs = Math.max(resolved.asked?.usualEndUs ?? 0, story.recorded?.at(-1)?.t ?? 0);
+    playUntil(Math.min(resolved.run.untilUs, lastUs + AFTER_LAST_STEP_US));
     if (hasOpenEnd(story) && next === null) playUntil(endAheadOf(run).untilUs);
   });
-  return { run, next, ends, firings, idleSteps };
+  return { run, next, ends, firings, effects };
 }
 
 /** Without `until`, the expectations are judged after the last step, which must not become one of the added steps. */

@@ -1,10 +1,14 @@
 /** The rules of formats 1 and 2 that no added step can bring back. Where a run shows that one of them matters, the story is rewritten. */
 import type { Client } from '../../../model/client/clientState.ts';
 import { throws } from '../../../sim/data/thrown.ts';
-import type { Fault, TimedFault } from '../../../sim/faults/fault.ts';
+import { type Fault, hindranceOf, isEnd, type TimedFault } from '../../../sim/faults/fault.ts';
+import { NO_HITS } from '../../../sim/faults/hits.ts';
+import { plannedFaults } from '../../../sim/faults/injectFault.ts';
+import { resolveTargets } from '../../../sim/faults/resolveTargets.ts';
 import { targetsIn } from '../../../sim/faults/targets.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
+import { asWritten } from '../../story/origin.ts';
 import { actionIn, changed, replaced, stepOf, verbOf, withEnsemble } from '../../story/parts.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
@@ -15,7 +19,8 @@ import { micros } from '../../story/syntax/latencyText.ts';
 import { duration } from '../../text/format.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { ZabRun } from '../runWith.ts';
-import { kernelOf } from './kernelOf.ts';
+import { kernelOf } from '../waiting/obstacles.ts';
+import { sourcesOf } from './sources.ts';
 
 /** Is asked after each event. @returns The story to play instead; null while this one needs no change. */
 type Rewrite = (run: ZabRun) => Scenario | null;
@@ -24,6 +29,7 @@ export const rewritesOf = (story: Scenario, resolved: ResolvedScenario): readonl
   ...story.steps.flatMap((step, index) =>
     'every' in step && 'for' in step ? ofRepetition(story, resolved, index) : [],
   ),
+  ofTheRest(story, resolved),
   (run) => afterSettle(story, resolved, run),
   (run) => withLostRequests(story, run),
   (run) => withBoundPorts(story, resolved, run),
@@ -46,7 +52,7 @@ function ofRepetition(story: Scenario, { run: { untilUs } }: ResolvedScenario, i
   const moment = { from: duration(fromUs + micros(step.every)), times: step.times - 1, optional: true };
   return [
     (run) => {
-      const { hits } = kernelOf(run);
+      const { hits } = kernelOf(run.world);
       if (!names.every((name) => hits.byName[name]?.[0])) return null;
       const found = names.map((name) => hits.byName[name]?.[0] ?? []);
       const verb = verbOf(step);
@@ -64,6 +70,30 @@ function ofRepetition(story: Scenario, { run: { untilUs } }: ResolvedScenario, i
       return replaced(alone, index + 1, stepOf({ at }, actionIn(next)));
     },
   ];
+}
+
+/** `the rest` are the servers that the last faults have spared. Faults that the migration has added, or given ids, must not count. */
+function ofTheRest(story: Scenario, resolved: ResolvedScenario): Rewrite {
+  const sources = sourcesOf(resolved);
+  let hit = NO_HITS.faults;
+  return (run) => {
+    const world = kernelOf(run.world);
+    const row = run.world.seen.find(({ kind }) => kind === 'fault');
+    const asked = row && plannedFaults.get(row.data as object);
+    const step = asked && sources.get(asked);
+    if (!step || isEnd(asked) || hindranceOf(asked) === 'nothing') return null;
+    const verb = verbOf(step);
+    if (!isRest(actionIn(asWritten(step))[verb])) hit = world.hits.faults;
+    if (!isRest(actionIn(step)[verb]) || hit === world.hits.faults) return null;
+    const before = kernelOf(run.fork().world);
+    before.hits = { ...NO_HITS, faults: hit };
+    const servers = resolveTargets(before, asked, undefined).flatMap((fault) =>
+      'process' in fault ? fault.process : [],
+    );
+    return servers.length > 0 && servers.every((id) => typeof id === 'number')
+      ? replaced(story, story.steps.indexOf(step), changed(step, { [verb]: servers }))
+      : null;
+  };
 }
 
 /** `settle` cancelled the ends of all faults that had waited for an event, also of those that it left in force. */
@@ -85,7 +115,7 @@ function afterSettle(
 
 /** A request that named no server was lost at the first server that did not accept its client. */
 function withLostRequests(story: Scenario, run: ZabRun): Scenario | null {
-  const world = kernelOf(run);
+  const world = kernelOf(run.world);
   const { process } = world.setting.input;
   if (process < 0 || world.setting.servers.includes(process)) return null;
   const { handle } = (world.states().stateOf(process) ?? {}) as Partial<Client>;

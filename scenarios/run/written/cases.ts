@@ -30,6 +30,7 @@ import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
 import type { Cast } from '../../story/resolve/servers.ts';
 import { type RollOrder, rollOrders } from '../../story/words/vocabulary.ts';
 import { caught } from '../../../sim/data/thrown.ts';
+import { asStored, migrated } from '../migration/migrate.ts';
 
 /** One plain story of those that a written one stands for. */
 export interface StoryCase {
@@ -61,7 +62,7 @@ function plain(written: unknown, naming: Naming, reading: Reading): Omit<StoryCa
     const story = withPlainSteps(latest, reading);
     latest = story;
     resolveScenario(story);
-    return { story: storyWithoutSecrets(withIdleCopies(story)), naming };
+    return { story: migrated(storyWithoutSecrets(withIdleCopies(story))), naming };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     let { problem } = error;
@@ -80,7 +81,7 @@ function plain(written: unknown, naming: Naming, reading: Reading): Omit<StoryCa
 }
 
 function firstLeaderOf(story: Scenario, settings: readonly Setting[]): number | null {
-  const { run } = playStory(resolveScenario(applySettings(story, settings)), {
+  const { run } = playStory(resolveScenario(migrated(applySettings(asStored(story), settings))), {
     parts: { isUnchecked: true },
     everyUs: 50_000,
     isOver: ({ world }) => writableLeader(world.states()) !== null,
@@ -89,14 +90,15 @@ function firstLeaderOf(story: Scenario, settings: readonly Setting[]): number | 
 }
 
 /** @throws ScenarioError if another server leads first: the case would not be what its name says. */
-function ledBy(firstLeader: number, story: Scenario, settings: readonly Setting[]): Scenario {
+function ledBy(firstLeader: number, given: Scenario, settings: readonly Setting[]): Scenario {
+  const story = asStored(given);
   // An election waits only 200 ms for a better vote, which is too short for a distant server.
   const lasting = `${micros(story.ensemble.startup ?? '0s') + 100_000}us`;
   const near = { at: '0s', slow: firstLeader, latency: '1ms', for: lasting, optional: true } as const;
   const steps = story.network === undefined ? story.steps : [...story.steps, near];
   const led = { ...story, ensemble: { ...story.ensemble, firstLeader }, steps };
   const found = firstLeaderOf(led, settings) ?? firstLeader;
-  if (found === firstLeader) return led;
+  if (found === firstLeader) return migrated(led);
   throw new ScenarioError(['forEach'], { id: 'site.otherLeader', params: { firstLeader, found } });
 }
 
@@ -153,9 +155,11 @@ export function casesOf(
           roll: { ...(order && { order }), ...roll },
           sizes: withKey('servers'),
           asRun: (story) =>
-            applySettings(
-              leader === null ? story : ledBy(leader, story, settings),
-              settings.filter((one) => parseSetting(one).key !== 'until'),
+            migrated(
+              applySettings(
+                leader === null ? story : asStored(ledBy(leader, story, settings)),
+                settings.filter((one) => parseSetting(one).key !== 'until'),
+              ),
             ),
         },
       );
@@ -189,7 +193,7 @@ export function casesOf(
       // The order of a roll may depend on the leader.
       made: () =>
         typeof order === 'number'
-          ? { ...one, story: withLastStart(one.story, order) }
+          ? { ...one, story: migrated(withLastStart(asStored(one.story), order)) }
           : hasRoll
             ? plainWith(leader, order)
             : one,
@@ -241,7 +245,7 @@ export function casesOf(
 
 /** @returns The story with plain steps. @throws ScenarioError if it has several cases, of which a run would judge only one. */
 export function onlyCaseOf(written: unknown): Scenario {
-  if (!isWritten(written)) return written as Scenario;
+  if (!isWritten(written)) return migrated(written as Scenario);
   const { cases, names } = casesOf(written, noFiles, { only: 'first' });
   if (names.length > 1) throw new ScenarioError(['forEach'], { id: 'site.unread', params: {} });
   return (cases[0] as StoryCase).story;

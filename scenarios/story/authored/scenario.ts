@@ -1,5 +1,5 @@
 /**
- * The story format, version 2, as people write it: in YAML or JSON, or in TypeScript, checked by the compiler. Plain data
+ * The story format, as people write it: in YAML or JSON, or in TypeScript, checked by the compiler. Plain data
  * throughout. Times are text with a unit (`500us`, `20ms`, `1.5s`, `2m`); what the ensemble calls in milliseconds or ticks keeps
  * ZooKeeper's name and unit. `resolveScenario` turns it into the canonical form that a run is made of.
  */
@@ -20,7 +20,7 @@ export interface AuthoredNetwork {
   readonly giveUp?: Time;
   /**
    * What becomes of packets while a link is cut or a host is off. `drop`: they are lost, and arrive with TCP's next retransmission.
-   * `stall`: a proxy keeps them, and they arrive at once. By default `drop`; in format 1, `stall`.
+   * `stall`: a proxy keeps them, and they arrive at once. By default `drop`.
    */
   readonly partitions?: 'drop' | 'stall';
   /** Latency of single links, one direction each. */
@@ -41,7 +41,7 @@ export interface AuthoredDisk {
 
 /** A story, whole. */
 export interface Scenario {
-  /** The version of this format. `docs/reference/stories.md` says how 1 and 2 differ from 3. */
+  /** The version of this format. A story of format 1 or 2 is migrated to 3 when it is read. */
   readonly zablab: 1 | 2 | 3;
   /** Lower-case letters, digits and hyphens. A file without one is called by its file name. */
   readonly name?: string;

@@ -1,5 +1,5 @@
 /** All changes to a story for one run: settings first, then interventions. */
-import type { PlainStory } from '../authored/plainStory.ts';
+import { asScenario, type PlainStory } from '../authored/plainStory.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { applySettings, type Setting } from '../settings.ts';
 import { isPlainStory, withoutOwnStarts } from './firstStarts.ts';
@@ -7,6 +7,7 @@ import { withInterventions } from './withInterventions.ts';
 
 /**
  * @param scenario - A story that has been checked.
+ * @param prepare - Gets the story with its settings, before the interventions are added.
  * @returns The story of that run. An `until` given as a setting stays as it is.
  * @throws ScenarioError about the option that caused it.
  */
@@ -14,8 +15,9 @@ export function applyChanges(
   scenario: PlainStory,
   settings: readonly Setting[],
   interventions: readonly string[],
+  prepare = (story: Scenario): Scenario => story,
 ): Scenario {
-  const set = applySettings(scenario, settings);
+  const set = prepare(settings.length === 0 ? asScenario(scenario) : applySettings(scenario, settings));
   const changed = isPlainStory(scenario) ? withoutOwnStarts(set, interventions) : set;
   return withInterventions(changed, interventions, { isEndFixed: settings.some(isEnd) });
 }

@@ -21,16 +21,17 @@ const fault: fc.Arbitrary<AuthoredStep> = fc.oneof(
 
 export const anyIncident: fc.Arbitrary<Scenario> = fc
   .record({
-    zablab: fc.constantFrom(1 as const, 2 as const),
+    partitions: fc.constantFrom('stall' as const, 'drop' as const),
     syncLimit: fc.constantFrom(2, 5, 10),
     faults: fc.array(fault, { minLength: 1, maxLength: 2 }),
     through: server,
     timeout: seconds(6, 50),
     writeAt: seconds(5, 50),
   })
-  .map(({ zablab, syncLimit, faults, through, timeout, writeAt }) => ({
-    zablab,
-    ensemble: { servers: 3, syncLimit },
+  .map(({ partitions, syncLimit, faults, through, timeout, writeAt }) => ({
+    zablab: 3,
+    ensemble: { servers: 3, syncLimit, ...(partitions === 'stall' && { clientExpiry: false }) },
+    network: { partitions },
     steps: [
       { at: '0s', start: 'all' },
       { at: '2s', create: { path: '/master', ephemeral: true, by: 'a', through, timeout } },

@@ -5,7 +5,7 @@ import type { AuthoredServerList } from '../../../scenarios/story/authored/autho
 
 /** 1, 2 and 3 elect 3; then 2 hears of 4 and votes for it, so 3 never has a quorum of followers. */
 const story = {
-  zablab: 1,
+  zablab: 3,
   ensemble: { servers: 5, initLimit: 300, syncLimit: 10 },
   steps: [
     { at: '0s', start: 1 },

@@ -10,7 +10,7 @@ import { anyone, TestClient } from './testClient.ts';
 
 const BUG = ['variants=ack-before-sync'];
 const VIOLATED = '"proposals are synced before their ACK" is violated';
-const STORY = 'zablab: 2\nensemble: { servers: 3 }\nuntil: 60s\nsteps:\n  - { at: 0s, start: all }\n';
+const STORY = 'zablab: 3\nensemble: { servers: 3 }\nuntil: 60s\nsteps:\n  - { at: 0s, start: all }\n';
 
 async function served(verbs: readonly string[], options: ServeCommandOptions, story?: string) {
   const folder = folderWith(story === undefined ? {} : { 'story.yaml': story });

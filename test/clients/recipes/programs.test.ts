@@ -19,8 +19,9 @@ import { slowCase } from '../../support/amount.ts';
 
 const storyWith = (...faults: readonly AuthoredStep[]) =>
   ({
-    zablab: 1,
-    ensemble: { servers: 3 },
+    zablab: 3,
+    ensemble: { servers: 3, clientExpiry: false },
+    network: { partitions: 'stall' },
     steps: [{ at: '0s', start: 'all' }, ...faults],
     until: '1h',
   }) as const;

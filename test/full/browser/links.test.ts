@@ -210,7 +210,7 @@ describe('what means harm', () => {
       'a bomb of zeros as a story': `#file=${zeros}`,
       'a bomb of brackets': `#file=${deflated('['.repeat(2_000_000))}`,
       'a bomb of values': `#file=${deflated(`[${'0,'.repeat(1_000_000)}0]`)}`,
-      'a prototype in a story': `#file=${deflated('{"zablab":1,"__proto__":{"steps":[]},"ensemble":{"servers":3},"steps":[]}')}`,
+      'a prototype in a story': `#file=${deflated('{"zablab":3,"__proto__":{"steps":[]},"ensemble":{"servers":3},"steps":[]}')}`,
       'five megabytes of letters': `#run=${'A'.repeat(5_000_000)}`,
       'a scheme': '#file=javascript:globalThis.stranger=3',
       'no end': '#until=9e9s',
@@ -330,7 +330,7 @@ describe('what means harm', () => {
       ['a thousand laughs', 'laughs.yaml', laughs()],
       ['many brackets', 'deep.json', '['.repeat(500_000)],
       ['markup', 'markup.yaml', HARM],
-      ['a name that is markup', `${HARM.replaceAll('/', '')}.yaml`, 'zablab: 1'],
+      ['a name that is markup', `${HARM.replaceAll('/', '')}.yaml`, 'zablab: 3'],
       ['a tag of YAML', 'tag.yaml', 'zablab: !!js/function "function(){ globalThis.stranger = 5 }()"'],
       ['nothing', 'nothing.yaml', ''],
       ['another kind', 'history.yaml', '{"history": 3}\n'],
@@ -390,11 +390,5 @@ function laughs(): string {
           .fill(`*${names[at - 1]}`)
           .join(', ')}]`,
   );
-  return ['zablab: 1', ...lines].join('\n');
+  return ['zablab: 3', ...lines].join('\n');
 }
-
-it('an older link whose fault cuts another short says so', async () => {
-  await opener.onPage('#story=election&do=2s kill 1 for 9s&do=3s powerOff all for 1s', async (page) => {
-    expect(await page.getByText('append &format=3').first().textContent()).toContain('kill: 1, for: 9s');
-  });
-});

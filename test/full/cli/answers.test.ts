@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
-const PARTITION = `zablab: 2
+const PARTITION = `zablab: 3
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -24,9 +24,9 @@ const folder = folderWith({
   'old.yaml': story('zookeeper-3911'),
   'drain.yaml': story('zookeeper-4712-in-3-5'),
   'older.yaml': story('zookeeper-2355'),
-  'mixed.yaml': `zablab: 1
+  'mixed.yaml': `zablab: 3
 ensemble: { servers: [{ id: 1, zxid: '1.4' }, { id: 2, zxid: '1.6' }], cnxTimeout: 500, variants: [ZOOKEEPER-3911] }
-network: { latency: 1ms }
+network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }
 bugs: as-released
 steps:

@@ -2,7 +2,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
-const incident = `zablab: 1
+const incident = `zablab: 3
 ensemble:
   servers: [{ id: 1, log: '7.1-7.10' }, { id: 2, log: '7.1-7.20' }, { id: 3, log: '7.1-7.20' }]
   release: 3.4.5

@@ -8,7 +8,7 @@ const columns = 100;
 const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 /** 3 cannot write its log, and is elected although it lacks the answered write. The steps are out of order. */
-const LOST = `zablab: 2
+const LOST = `zablab: 3
 ensemble: { servers: 3, variants: [vote-ignores-zxid, no-rollover] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -34,7 +34,7 @@ it('the parts come in order on one screen, and the story fails again in the same
         'bug ',
         'property "truncation durability" is violated at 1.428 s',
         '▶ 3 sends 2 a TRUNC .* Here the bug acts. With the fix from here on: 3 rejects 2',
-        'zablab: 2',
+        'zablab: 3',
         'start: all.*failDisk: 3.*write:',
         'explain zablab explain lost.yaml',
       ].join('.*'),
@@ -88,7 +88,7 @@ it('a bug whose fix only changes the timing is not blamed', async () => {
   // The fix of stale-vote-for-joiner lets observer 4 join at another moment, and so also prevents this.
   writeFileSync(
     join(directory, 'joining.yaml'),
-    `zablab: 2
+    `zablab: 3
 ensemble: { servers: 4, observers: [4], spare: [5], reconfigEnabled: true, maxNotificationInterval: 400 }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -112,7 +112,7 @@ until: 1s
 });
 
 const explained = async (story: string, ...more: string[]): Promise<string> => {
-  writeFileSync(join(directory, 'other.yaml'), `zablab: 2\nnetwork: { latency: 1ms }\n${story}`);
+  writeFileSync(join(directory, 'other.yaml'), `zablab: 3\nnetwork: { latency: 1ms }\n${story}`);
   return unwrapped((await zablab(['explain', 'other.yaml', ...more], { directory, columns })).out);
 };
 

@@ -8,7 +8,7 @@ import { binary, folderWith } from '../../cli/host.ts';
 
 /** ZOOKEEPER-1549 after many writes, so that each run that looks for the bug takes a while. */
 const story = `
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 500, release: 3.9.5, snapCount: 1000 }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

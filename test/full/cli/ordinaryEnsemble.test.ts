@@ -123,7 +123,7 @@ it.each([
 });
 
 it('leaves the open bugs off if --bugs or the story says so', async () => {
-  const story = 'zablab: 2\nbugs: fixed\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]';
+  const story = 'zablab: 3\nbugs: fixed\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]';
   const { type } = inFolder({ 'zoo.cfg': THREE, 'own.yaml': story });
   for (const line of ['zoo.cfg --bugs fixed', 'own.yaml'])
     expect((await type(`fuzz ${line} --find outage --runs 2`)).text).toContain('open bugs switched off');
@@ -138,7 +138,7 @@ it('names the endless votes of an observer, and judges the run', async () => {
 });
 
 it('does not blame a voter that waits for the handshake of an observer', async () => {
-  const story = `zablab: 2
+  const story = `zablab: 3
 ensemble: { servers: 7, observers: [6, 7] }
 steps:
   - { at: 0s, start: all }
@@ -152,7 +152,7 @@ it('gives an old release the time to elect', async () => {
   expect(text).not.toContain('a leader is established');
 });
 
-const REPLACE = `zablab: 2
+const REPLACE = `zablab: 3
 ensemble: { servers: 3, spare: [4], reconfigEnabled: true, tickTime: 500 }
 steps:
   - { at: 0s, start: [1, 2, 3] }
@@ -175,7 +175,7 @@ it('calls a procedure that ends without a leader an outage, and names the step w
 });
 
 it('says that the lists of members differ, and does not ask for equal lists during their change', async () => {
-  const story = `zablab: 2
+  const story = `zablab: 3
 ensemble:
   servers: [{ id: 1, members: [1, 2, 3] }, { id: 2, members: [1, 2, 3] }, { id: 3, members: [1, 2, 3] }, 4, 5]
   tickTime: 200
@@ -194,7 +194,7 @@ steps:
 });
 
 it('says that a disk was emptied, with the remedy', async () => {
-  const story = `zablab: 2
+  const story = `zablab: 3
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }
@@ -211,7 +211,7 @@ steps:
 });
 
 const storyOf = (ensemble: string, ...steps: string[]): string =>
-  `zablab: 2\nensemble: { ${ensemble} }\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}`;
+  `zablab: 3\nensemble: { ${ensemble} }\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}`;
 
 it('lets a server with the id 0 join again after a cut', async () => {
   const { type } = inFolder({
@@ -240,7 +240,7 @@ it('does not say that no fault is left if the story has stopped most voters', as
 });
 
 it('prints the zoo.cfg of a run that did not recover once', async () => {
-  const story = `zablab: 2\nensemble: { zooCfg: ${JSON.stringify([THREE, THREE, THREE])}, myid: ['1', '2', '3'] }
+  const story = `zablab: 3\nensemble: { zooCfg: ${JSON.stringify([THREE, THREE, THREE])}, myid: ['1', '2', '3'] }
 steps: [{ at: 0s, start: all }, { at: 2s, kill: [1, 2] }]`;
   const { out } = await inFolder({ 'a.yaml': story }).type('fuzz a.yaml --find outage --only 0');
   expect(out.match(/tickTime=/g)).toHaveLength(1);

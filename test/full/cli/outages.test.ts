@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
-const storyOf = (ensemble: string, steps: string, until = '5s'): string => `zablab: 2
+const storyOf = (ensemble: string, steps: string, until = '5s'): string => `zablab: 3
 ensemble: { ${ensemble} }
 steps:
   - { at: 0s, start: all }

@@ -7,7 +7,7 @@ import { zablab as command } from './withCode.ts';
 const cfgOf = (host: (id: number) => string, more = ''): string =>
   `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${more}${[1, 2, 3].map((id) => `server.${id}=${host(id)}:2888:3888\n`).join('')}`;
 const storyOf = (steps: string, rest = ''): string =>
-  `zablab: 2\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, ${steps}]\n${rest}`;
+  `zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, ${steps}]\n${rest}`;
 const programOf = (body: string): string => `export default async (client) => { ${body} };`;
 const CONNECT = 'const zk = await client.connect();';
 

@@ -8,7 +8,7 @@ import { given } from '../../support/given.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const story = (step: string): string =>
-  `zablab: 2\nensemble: { servers: 5 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 1s, ${step} }\nuntil: 5s\n`;
+  `zablab: 3\nensemble: { servers: 5 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 1s, ${step} }\nuntil: 5s\n`;
 const folder = folderWith({
   'writes.yaml': story('write: { path: /x, value: v, count: 500, window: 20 }'),
   'restart.yaml': story('restart: leader'),

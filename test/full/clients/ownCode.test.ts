@@ -49,7 +49,7 @@ module.exports = async (client) => { if (found !== ',0,') throw new Error(found)
   'idle.mjs': 'export default async (client) => { await client.connect(); };',
   'spins.mjs': 'export default (client) => { console.log("spins"); for (;;); };',
   'unmet.yaml': smallStory.replace('leader: any', 'leader: none'),
-  'later.yaml': 'zablab: 1\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, { at: 1m, kill: 1 }]\n',
+  'later.yaml': 'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }, { at: 1m, kill: 1 }]\n',
   'retry.yaml': 'my notes',
 });
 mkdirSync(join(folder.path, 'node_modules/retry'), { recursive: true });

@@ -72,8 +72,9 @@ describe('a bug that is open in every release', () => {
 
 describe('a story runs as released', () => {
   const story: Scenario = {
-    zablab: 1,
+    zablab: 3,
     ensemble: { servers: 3 },
+    network: { partitions: 'stall' },
     steps: [{ at: '0s', start: 'all' }],
     until: '1s',
   };

@@ -19,8 +19,9 @@ import { typed } from '../../apps/serve/shell/typed.ts';
 import { faultRecords, faultVerbs, isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 
 const story: Scenario = {
-  zablab: 1,
-  ensemble: { servers: 3, clients: 1 },
+  zablab: 3,
+  ensemble: { servers: 3, clients: 1, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }],
 };
 const speaker = { client: '1', through: null };
@@ -167,8 +168,15 @@ it.each([{ servers: 3 }, { servers: 3, localSessionsEnabled: true }, { servers: 
       { at: '6s', expire: 'all' },
     ];
     expect(
-      runScenario(resolveScenario({ zablab: 1, ensemble, steps, expect: [{ session: { 1: 'expired' } }] }))
-        .isOk,
+      runScenario(
+        resolveScenario({
+          zablab: 3,
+          ensemble: { clientExpiry: false, ...ensemble },
+          network: { partitions: 'stall' },
+          steps,
+          expect: [{ session: { 1: 'expired' } }],
+        }),
+      ).isOk,
     ).toBe(true);
   },
 );

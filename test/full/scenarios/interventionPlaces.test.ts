@@ -190,8 +190,9 @@ describe('an intervention', () => {
 
   it('may be the start of a server that the story starts later, and a write in a story without clients', () => {
     const story: Scenario = {
-      zablab: 1,
-      ensemble: { servers: 3 },
+      zablab: 3,
+      ensemble: { servers: 3, clientExpiry: false },
+      network: { partitions: 'stall' },
       steps: [
         { at: '0s', start: [1, 2] },
         { at: '9s', start: 3 },
@@ -209,8 +210,9 @@ describe('an intervention', () => {
 
 describe('the end of a story with interventions', () => {
   const story: Scenario = {
-    zablab: 1,
-    ensemble: { servers: 3, tickTime: 1_000, syncLimit: 3 },
+    zablab: 3,
+    ensemble: { servers: 3, tickTime: 1_000, syncLimit: 3, clientExpiry: false },
+    network: { partitions: 'stall' },
     steps: [
       { at: '0s', start: 'all' },
       { at: '20s', heal: 'all' },

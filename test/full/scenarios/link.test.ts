@@ -78,7 +78,7 @@ const mistakes: Readonly<Record<string, readonly [link: string, says: RegExp]>> 
   'too long': ['A'.repeat(1_000_001), /^this link is incomplete or does not contain a story/u],
   'a text': [linkOf('hello'), /^this link is incomplete or does not contain a story/u],
   'half a story': [
-    linkOf('{"zablab": 1, "ensemble": {'),
+    linkOf('{"zablab": 3, "ensemble": {'),
     /^this link is incomplete or does not contain a story/u,
   ],
   null: [linkOf('null'), /^expected an object/u],
@@ -87,35 +87,35 @@ const mistakes: Readonly<Record<string, readonly [link: string, says: RegExp]>> 
   'a later version': [linkOf('{"zablab": 4}'), /version 4/u],
   'a capsule': [linkOf('{"capsule": 1, "zablab": "0.1.0"}'), /version/u],
   'an unknown key': [
-    linkOf('{"zablab": 1, "ensemble": {"servers": 3}, "steps": [], "__proto__": {"x": 1}}'),
+    linkOf('{"zablab": 3, "ensemble": {"servers": 3}, "steps": [], "__proto__": {"x": 1}}'),
     /unknown key/u,
   ],
   'a contradiction': [
-    linkOf('{"zablab": 1, "ensemble": {"servers": 3}, "steps": [{"at": "0s", "kill": 9}]}'),
+    linkOf('{"zablab": 3, "ensemble": {"servers": 3}, "steps": [{"at": "0s", "kill": 9}]}'),
     /^steps\[0\]\.kill: there is no server 9/u,
   ],
   'a large integer': [
-    linkOf('{"zablab": 1, "ensemble": {"servers": 9007199254740993}, "steps": []}'),
+    linkOf('{"zablab": 3, "ensemble": {"servers": 9007199254740993}, "steps": []}'),
     /too large/u,
   ],
   'no number': [
-    linkOf('{"zablab": 1, "ensemble": {"servers": 1e999}, "steps": []}'),
+    linkOf('{"zablab": 3, "ensemble": {"servers": 1e999}, "steps": []}'),
     /^ensemble\.servers: /u,
   ],
   'a hundred thousand brackets': [linkOf('{"a":'.repeat(100_000) + '1' + '}'.repeat(100_000)), /64 levels/u],
   'deep nesting': [
-    linkOf(`{"zablab": 1, "ensemble": ${'{"zooCfg":'.repeat(500)}1${'}'.repeat(500)}, "steps": []}`),
+    linkOf(`{"zablab": 3, "ensemble": ${'{"zooCfg":'.repeat(500)}1${'}'.repeat(500)}, "steps": []}`),
     /64 levels/u,
   ],
   'too many values': [
     linkOf(
-      `{"zablab": 1, "ensemble": {"servers": 3}, "steps": [${'{"at":"0s","kill":1},'.repeat(70_000)}1]}`,
+      `{"zablab": 3, "ensemble": {"servers": 3}, "steps": [${'{"at":"0s","kill":1},'.repeat(70_000)}1]}`,
     ),
     /200000/u,
   ],
   // Sixteen megabytes are read; this would be forty.
   'a bomb': [
-    linkOf(`{"zablab": 1, "source": "${'x'.repeat(40_000_000)}"}`),
+    linkOf(`{"zablab": 3, "source": "${'x'.repeat(40_000_000)}"}`),
     /^this link is incomplete or does not contain a story/u,
   ],
 };

@@ -7,7 +7,7 @@ import { resultOf } from '../../../scenarios/run/run.ts';
 import { isFull } from '../../support/amount.ts';
 
 function played(story: object, forgets: boolean) {
-  const scenario = resolveScenario({ zablab: 2, ...story } as Scenario);
+  const scenario = resolveScenario({ zablab: 3, ...story } as Scenario);
   const run = beginRun(scenario, { forgets });
   let forgotten = 0;
   for (let atUs = 0; atUs <= scenario.run.untilUs; atUs += 500_000) {
@@ -127,7 +127,7 @@ describe('a run that forgets', () => {
 it('a disk without syncs keeps only the operations of the last 30 s', () => {
   const write = { every: '1s', from: '1s', times: 90, write: { path: '/a', value: '0' } };
   const steps = [{ at: '0s', start: 'all' }, write];
-  const story = { zablab: 2, ensemble: { servers: 1, forceSync: false }, steps, until: '91s' };
+  const story = { zablab: 3, ensemble: { servers: 1, forceSync: false }, steps, until: '91s' };
   const run = beginRun(resolveScenario(story));
   run.advance(91_000_000);
   // `diskOf` would write back by itself.
@@ -187,7 +187,7 @@ it('an earlier fork of a run that has forgotten says that it cannot be continued
     { at: '0s', start: 'all' },
     { at: '1s', write: { path: '/x', value: 'v', count: WRITES, window: 50 } },
   ];
-  const run = beginRun(resolveScenario({ zablab: 2, ensemble, steps, until: '5s' }), {
+  const run = beginRun(resolveScenario({ zablab: 3, ensemble, steps, until: '5s' }), {
     forgets: true,
   });
   run.advance(1_010_000);

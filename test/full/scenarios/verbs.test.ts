@@ -23,7 +23,7 @@ const SHORT = { tickTime: 100, initLimit: 3, syncLimit: 2, cnxTimeout: 200, maxN
 
 const storyOf = (steps: readonly object[], until: string): Scenario =>
   ({
-    zablab: 2,
+    zablab: 3,
     // Among three servers a ring cuts no link.
     ensemble: {
       servers: steps.some((step) => Object.keys(step).some((key) => takes(key, 'members'))) ? 5 : 3,

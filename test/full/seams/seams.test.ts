@@ -106,8 +106,9 @@ describe.each(Object.entries(ways))('%s', (way, ask) => {
     describe.each(oneIn(3, ['3.4.14', '3.5.9', DEFAULT_RELEASE], turn % 3))('%s', (release) => {
       async function play(isLost: boolean) {
         const story = {
-          zablab: 1,
-          ensemble: { ...servers, release, forceSync: !isLost },
+          zablab: 3,
+          ensemble: { clientExpiry: false, ...servers, release, forceSync: !isLost },
+          network: { partitions: 'stall' },
           steps: [{ at: '0s', start: 'all' }, ...(isLost ? powerFailure : [])],
           until: '60s',
         } as Scenario;

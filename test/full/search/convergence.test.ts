@@ -26,13 +26,14 @@ function verdictOf(
   } = {},
 ): Convergence {
   const story = {
-    zablab: 1,
+    zablab: 3,
     ensemble: {
       servers: 3,
       tickTime: 100,
       maxNotificationInterval: 400,
       ...ensemble,
     } as Scenario['ensemble'],
+    network: { partitions: 'stall' },
     steps: [...steps, ...settled(core)],
     until,
   } as const;
@@ -107,8 +108,9 @@ describe('in the second act servers', () => {
 
   it('do not recover if all but the leader are gone and the leader has not noticed', () => {
     const { run } = resolveScenario({
-      zablab: 1,
+      zablab: 3,
       ensemble: { servers: 3, tickTime: 100, maxNotificationInterval: 400 },
+      network: { partitions: 'stall' },
       steps: [start, ...settled(all)],
       until: '40s',
     });

@@ -21,7 +21,7 @@ import { Branch, startOf } from '../../../search/guided/branch.ts';
 const noPrograms = () => Promise.reject(new Error('no run here is a program'));
 
 const procedure: Scenario = {
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3, tickTime: 100 },
   steps: [
     { at: '0s', start: 'all' },
@@ -130,7 +130,7 @@ it('a guided run that fails has a story that fails in the same event, and passes
 
 it('two sides that each have a quorum are cut apart, and both get a leader and a write', () => {
   const story: Scenario = {
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: [...[1, 2, 3].map((id) => ({ id, members: [1, 2, 3] })), 4, 5], tickTime: 200 },
     steps: [
       { at: '0s', start: [1, 2, 3] },

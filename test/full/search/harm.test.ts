@@ -9,7 +9,7 @@ import { ofStories } from '../../../search/subjects/stories.ts';
 import type { DifferentData } from '../../../scenarios/run/harm/harm.ts';
 
 const storyOf = (ensemble: object, until: string, ...steps: Scenario['steps']): Scenario => ({
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3, tickTime: 200, ...ensemble },
   network: { latency: '1ms' },
   disk: { sync: '1ms' },

@@ -7,7 +7,7 @@ import { given } from '../../support/given.ts';
 
 const storyOf = (head: string, ...steps: string[]) =>
   resolveScenario(
-    readStory(`zablab: 2\n${head}\nsteps:\n${steps.map((one) => `  - { ${one} }\n`).join('')}`).scenario,
+    readStory(`zablab: 3\n${head}\nsteps:\n${steps.map((one) => `  - { ${one} }\n`).join('')}`).scenario,
   );
 
 const inquiryOf = (story: ReturnType<typeof storyOf>) =>

@@ -154,7 +154,7 @@ describe('a write reaches every server', () => {
 
 it('a new leader that has a write from its own log is owed nothing', () => {
   const { scenario } = readStory(`
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400 }
 steps:
   - { at: 0s, start: all }

@@ -19,7 +19,12 @@ it('follows each change of a flapping link, also of two in the same instant', ()
       return null;
     },
   });
-  const story = resolveScenario({ zablab: 1, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] });
+  const story = resolveScenario({
+    zablab: 3,
+    ensemble: { servers: 3 },
+    network: { partitions: 'stall' },
+    steps: [{ at: '0s', start: 'all' }],
+  });
   const run = beginRun(story, { properties: [spy] });
   run.advance(1_000_000);
   for (const other of [2, 3])

@@ -14,7 +14,9 @@ function firstViolation(
     { at: '0s', start: 'all' },
     { at: '1s', write: { path: '/x', value: '1', through } },
   ] as const;
-  const { world } = playStory(resolveScenario({ zablab: 1, ensemble, steps, until: '3s' })).run;
+  const { world } = playStory(
+    resolveScenario({ zablab: 3, ensemble: { clientExpiry: false, ...ensemble }, steps, until: '3s' }),
+  ).run;
   const quiet = { ...quietTail.init(), calm: [1, 2, 3], boundUs };
   const process = world.ids.find((id) => world.stateOf(id)?.kind === 'client') ?? 0;
   let retries: readonly Retries[] = [];

@@ -90,7 +90,7 @@ describe.each([
 
 it('a znode step moves its session to server 0', () => {
   const { scenario } = readStory(`
-zablab: 1
+zablab: 3
 ensemble: { servers: [0, 1, 2] }
 steps:
   - { at: 0s, start: all }

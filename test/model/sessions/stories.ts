@@ -6,7 +6,7 @@ import { Trace } from '../../../sim/index.ts';
 export function played(ensemble: object, steps: readonly object[], more: Partial<Scenario> = {}) {
   const trace = new Trace(0);
   const story = {
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: 3, ...ensemble },
     steps: [{ at: '0s', start: 'all' }, ...steps],
   };

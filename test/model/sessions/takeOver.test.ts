@@ -25,8 +25,8 @@ describe.each([
 ])('%s', (_name, servers) => {
   it.each(Object.entries(leftBehind))('deletes %s', (_kind, steps) => {
     const story = resolveScenario({
-      zablab: 1,
-      ensemble: { servers },
+      zablab: 3,
+      ensemble: { servers, clientExpiry: false },
       steps: [
         { at: '0s', start: 'all' },
         ...steps,
@@ -42,8 +42,8 @@ describe.each([
 
 it('a client waits a third of its timeout for a paused server of three', () => {
   const story = resolveScenario({
-    zablab: 1,
-    ensemble: { servers: 3 },
+    zablab: 3,
+    ensemble: { servers: 3, clientExpiry: false },
     steps: [
       { at: '0s', start: 'all' },
       { at: '1s', pause: 1 },

@@ -23,10 +23,10 @@ import { capsuleFromLink, capsuleToLink } from '../../../search/capsule/link.ts'
 
 /** A typical shrunk story: a dozen steps, constant latencies, a few decisions. */
 const dozen: Scenario = {
-  zablab: 1,
+  zablab: 3,
   name: 'a-dozen',
   ensemble: { servers: 3, tickTime: 200, variants: ['ZOOKEEPER-1154'] },
-  network: { latency: '1ms' },
+  network: { latency: '1ms', partitions: 'stall' },
   disk: { sync: '1ms' },
   seed: 'campaign/1234',
   steps: [

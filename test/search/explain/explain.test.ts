@@ -110,8 +110,9 @@ it('answers to clients are left out if the breach is not about them', () => {
 
 it('an event that never happened is explained by the last faults and the last step of each server', () => {
   const scenario = resolveScenario({
-    zablab: 1,
+    zablab: 3,
     ensemble: { servers: [{ id: 1 }, { id: 2 }, { id: 3, role: 'observer' }], variants: ['observers-count'] },
+    network: { partitions: 'stall' },
     steps: [
       { at: '0s', start: 'all' },
       { at: '5s', kill: 1 },

@@ -22,7 +22,7 @@ it('shows the SNAP that left a stale log on a later leader, and the restart of i
 
 it('shows one whole turn of elections that fail, and the restart before them', () => {
   const { lines, loop, chain } = explained({
-    zablab: 1,
+    zablab: 3,
     ensemble: { servers: 3, variants: ['vote-by-id'] },
     steps: [
       { at: '0s', start: 'all' },
@@ -51,7 +51,7 @@ it('shows one whole turn of elections that fail, and the restart before them', (
 
 it('shows one turn of retries, which the narration reports only once', () => {
   const { loop, chain } = explained({
-    zablab: 1,
+    zablab: 3,
     ensemble: { servers: 2, variants: ['never-change-vote'] },
     steps: [{ at: '0s', start: 'all' }],
     until: '1000s',

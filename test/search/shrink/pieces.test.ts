@@ -14,8 +14,9 @@ import type { Search } from '../../../search/shrink/search.ts';
 import { simplerFaults } from '../../../search/shrink/simplerFaults.ts';
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({
-  zablab: 1,
-  ensemble: { servers: 3 },
+  zablab: 3,
+  ensemble: { servers: 3, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }, ...steps],
   until: '20s',
   ...more,

@@ -127,10 +127,10 @@ describe('a write that ends just before the snapshot', () => {
   it('reaches a slow follower after the client has its answer in the model, too', () => {
     const { expectations } = runScenario(
       resolveScenario({
-        zablab: 1,
+        zablab: 3,
         name: 'one-behind',
         ensemble: { servers: 3, tickTime: 800, release: '3.8.0' },
-        network: { latency: '200us' },
+        network: { latency: '200us', partitions: 'stall' },
         steps: [
           at('0s', start('all')),
           at('3s', write('/w', '1', 3)),

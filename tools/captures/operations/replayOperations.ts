@@ -27,7 +27,7 @@ function storyOf({ config, ackRace, actions }: RecordedOperations, settings: Set
   });
   const servers = [...new Set([1, 2, ...ids])];
   return {
-    zablab: 2,
+    zablab: 3,
     name: 'recording',
     ensemble: {
       readOnlyMode: false,

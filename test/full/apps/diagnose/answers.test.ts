@@ -16,7 +16,7 @@ const compose = (image: string, env: string): string =>
 const LIST = `ZOO_SERVERS: '${SERVERS.trim().replaceAll('\n', ';2181 ')};2181'`;
 const story = (...files: string[]): string =>
   JSON.stringify({
-    zablab: 2,
+    zablab: 3,
     ensemble: { zooCfg: files, myid: ['1', '2', '3'] },
     steps: [
       { at: '0s', start: [2, 3] },

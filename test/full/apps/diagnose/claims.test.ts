@@ -137,7 +137,7 @@ it.each([
 });
 
 const story = (servers: unknown, ...steps: object[]) => ({
-  'story.json': { zablab: 2, ensemble: { servers }, steps, until: '60s' },
+  'story.json': { zablab: 3, ensemble: { servers }, steps, until: '60s' },
 });
 
 it('of servers that have diverged, a merge keeps the data of one', async () => {

@@ -82,7 +82,7 @@ it.each([
 ])('a configuration fails: %s', (sentence, texts) => {
   const files = texts.map((text, at) => ({ name: `zoo${at + 1}.cfg`, text }));
   const ensemble = ensembleIn(files, () => null);
-  const bad = badIn(objectionsTo({ zablab: 2, ensemble, steps: [] }));
+  const bad = badIn(objectionsTo({ zablab: 3, ensemble, steps: [] }));
   expect(bad.map((remark) => remarkText(remark, 'en'))).toContainEqual(expect.stringContaining(sentence));
 });
 
@@ -158,7 +158,7 @@ describe('three servers without a warning', () => {
       texts.map((text) => ({ name: 'file', text })),
       () => null,
     );
-    const { run, warnings } = resolveScenario({ zablab: 2, ensemble, steps: [] });
+    const { run, warnings } = resolveScenario({ zablab: 3, ensemble, steps: [] });
     expect(run.ensemble).toMatchObject({ servers: { length: 3 }, ...expected });
     expect(warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored')).toEqual([]);
   });
@@ -194,7 +194,7 @@ describe('what a manifest refers to', () => {
       `${confluent((id) => `ZOOKEEPER_SERVERS: "localhost:1:2;localhost:3:4;localhost:5:6", ZOOKEEPER_SYNC_LIMIT: 7, ZOOKEEPER_CLIENT_PORT: ${id}2181`)}  app: { environment: { ZOOKEEPER_SERVERS: "k1:2181" } }\n`,
     ],
   ])('%s', (_name, text) => {
-    const { run, warnings } = resolveScenario({ zablab: 2, ensemble: ensembleOf(text), steps: [] });
+    const { run, warnings } = resolveScenario({ zablab: 3, ensemble: ensembleOf(text), steps: [] });
     expect(run.ensemble).toMatchObject({ servers: { length: 3 }, syncLimit: 7 });
     expect(warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored')).toEqual([]);
   });

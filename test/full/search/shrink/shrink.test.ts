@@ -13,7 +13,7 @@ import {
  * matter.
  */
 const crowded: Scenario = {
-  zablab: 1,
+  zablab: 3,
   title: 'Much ado',
   asks: 'What of this matters?',
   ensemble: {
@@ -25,7 +25,7 @@ const crowded: Scenario = {
     maxNotificationInterval: 2_000,
     variants: ['ZOOKEEPER-1154', 'ZOOKEEPER-2247'],
   },
-  network: { latency: '500us..2ms', links: [{ from: 1, to: 2, latency: '3ms' }] },
+  network: { latency: '500us..2ms', links: [{ from: 1, to: 2, latency: '3ms' }], partitions: 'stall' },
   disk: { sync: { exponential: '1ms' } },
   handOver: '1us..20us',
   seed: 'crowded/3',

@@ -9,7 +9,7 @@ import { played } from './played.ts';
 import { oneIn } from '../../../../support/amount.ts';
 
 const story = (head: string, ...steps: readonly string[]): string =>
-  `zablab: 2\n${head}\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}`;
+  `zablab: 3\n${head}\nsteps:\n${['at: 0s, start: all', ...steps].map((step) => `  - { ${step} }\n`).join('')}`;
 
 const write = (at: string, path: string): string =>
   `at: ${at}, write: { path: ${path}, value: '1', through: 3, session: kept }`;

@@ -38,6 +38,7 @@ import type { PlayOptions } from '../scenarios/run/play.ts';
 import type { Capsule } from '../search/capsule/capsule.ts';
 import type { CaseOptions, FuzzCase } from '../search/fuzz/fuzzCase.ts';
 import type { ShrinkOptions, Shrunk } from '../search/shrink/shrink.ts';
+import { migrated } from '../scenarios/run/migration/migrate.ts';
 
 /**
  * Runs a story again and records the random decisions and faults.
@@ -55,7 +56,7 @@ export function capsuleOf(
   checkOptions('capsuleOf', options, { parts: isObject, eventsMax: playRules.eventsMax });
   checkOptions('capsuleOf: parts', options.parts ?? {}, partRules);
   checkArgument('capsuleOf', 'property', failure.property, isChecked(options.parts?.properties));
-  return capsules.capsuleOf(checkScenario(story), failure, options);
+  return capsules.capsuleOf(migrated(checkScenario(story)), failure, options);
 }
 
 const shrinkRules: OptionRules<Omit<ShrinkOptions, 'kept' | 'find' | 'bug' | 'limits'>> = {
@@ -73,7 +74,7 @@ const shrinkRules: OptionRules<Omit<ShrinkOptions, 'kept' | 'find' | 'bug' | 'li
  * @returns Null where the story does not break the property.
  */
 export function shrinkStory(story: PlainStory, property: string, options: ShrinkOptions = {}): Shrunk | null {
-  const checked = checkScenario(story);
+  const checked = migrated(checkScenario(story));
   checkOptions('shrinkStory', options, { ...shrinkRules, kept: isInteger(0, checked.steps.length) });
   checkArgument('shrinkStory', 'property', property, isChecked(options.properties));
   return shrinking.shrinkStory(checked, property, options);
@@ -132,5 +133,5 @@ export function withInterventions(
 ): Scenario {
   checkArgument('withInterventions', 'interventions', interventions, isList);
   checkOptions('withInterventions', options, { isEndFixed: isBoolean });
-  return intervening.withInterventions(story, interventions, options);
+  return intervening.withInterventions(migrated(story), interventions, options);
 }

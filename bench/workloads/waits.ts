@@ -3,7 +3,7 @@ import { bugRecords } from '../../model/index.ts';
 import { SCALE, scaled } from '../scale.ts';
 
 /** It ends with ZOOKEEPER-4882. */
-const failingStory = (writes: number): string => `zablab: 2
+const failingStory = (writes: number): string => `zablab: 3
 ensemble: { servers: 3, tickTime: 500 }
 bugs: as-released
 network: { latency: 1ms }

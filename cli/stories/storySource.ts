@@ -41,8 +41,8 @@ import { type InputFile, openFile, readWith, wrongKind } from '../files/inputFil
 import type { Naming } from '../../scenarios/story/sites/withIds.ts';
 import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
 import type { Place } from '../files/files.ts';
-import { changed } from '../../scenarios/run/upgraded.ts';
-import { changesIn } from '../../scenarios/story/link/changesIn.ts';
+import { changed } from '../../scenarios/run/migration/changes.ts';
+import { ageOf, changesIn } from '../../scenarios/story/link/changesIn.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { casesOf } from '../../scenarios/run/written/cases.ts';
 import { BUILD, buildName, VERSION } from '../../scenarios/run/version.ts';
@@ -50,6 +50,7 @@ import { StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
 import type { Fields } from '../../scenarios/story/parts.ts';
 import { asText } from '../../scenarios/story/syntax/decode.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 export type Input =
   | (InputFile & {
@@ -104,7 +105,7 @@ export function openInput(word: string, takes: FileKinds, io: Pick<Io, 'director
 /** A link that holds a whole story stands for its file, with the changes that the page would make. */
 function linkedStory(link: InputFile): InputFile {
   const params = new URLSearchParams(link.shown.slice(link.shown.indexOf('#') + 1));
-  const story = changed(storyFromLink(params.get('file') ?? ''), changesIn(params));
+  const story = changed(migrated(storyFromLink(params.get('file') ?? '')), changesIn(params), ageOf(params));
   // Without `until`, a command would run it for longer than the page does.
   const text = JSON.stringify({ ...story, until: duration(resolveScenario(story).run.untilUs) });
   return { ...link, kind: 'story', chunks: () => [Buffer.from(text)] };

@@ -10,6 +10,7 @@ import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
 import { hasExpectations } from '../subjects/expectations.ts';
 import { isInProperty, requireVerdict } from './drawnStories.ts';
 import { judgeAlone } from './judgeAlone.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 type BreachOptions<Memory = Record<string, unknown>> = Claims<Memory>;
 
@@ -29,7 +30,7 @@ export function breachOf<Memory = Record<string, unknown>>(
 export function breachOf(story: PlainStory, ...rest: unknown[]): Failure | null {
   const [options = {}] = argumentsAfter(story, rest) as [BreachOptions?];
   checkOptions('breachOf', options, claimRules, requiredClaims(options, false));
-  const checked = checkScenario(story);
+  const checked = migrated(checkScenario(story));
   const { properties } = stated('claim', options, checked, undefined, isInProperty() ? 'drawn' : 'written');
   const first = hasExpectations(checked)
     ? playStory(resolveScenario(checked), { parts: { properties } }).failure

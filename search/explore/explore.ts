@@ -3,7 +3,7 @@ import { digestOf, type ProcessId } from '../../sim/index.ts';
 import { Branch, noteSeen, watch } from '../../sim/choices/branch.ts';
 import { type Fault, hindranceOf } from '../../sim/faults/fault.ts';
 import { allInForce } from '../../sim/faults/inForce.ts';
-import { asScenario, type PlainStory } from '../../scenarios/story/authored/plainStory.ts';
+import type { PlainStory } from '../../scenarios/story/authored/plainStory.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { isService } from '../../scenarios/story/resolve/clients.ts';
 import { castOf, resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
@@ -26,6 +26,7 @@ import type { ZabBranch } from './hashes.ts';
 import type { Cast } from './moves.ts';
 import { type SentTimes, timePath } from './replayPath.ts';
 import { Search, type SearchOptions } from './search.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 /** `syncLimit` × `tickTime` with ZooKeeper's defaults. */
 const SILENCE_MIN_US = 10_000_000;
@@ -63,7 +64,7 @@ export class Exploration {
       Object.fromEntries(boundNames.map((name) => [name, isInteger(0, BOUND_MAX)])),
     );
     checkOptions('Exploration', options, optionRules);
-    const story = asScenario(given);
+    const story = migrated(given);
     const { servers, clients } = castOf(story);
     // A story without clients has none in its world; the search needs one that writes.
     this.story = { ...story, ensemble: { ...story.ensemble, clients: Math.max(1, clients) } };

@@ -37,7 +37,7 @@ describe.each([
   [
     'run',
     'story.yaml',
-    'zablab: 1\ntitle: 三台\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]\nuntil: 2s\n',
+    'zablab: 3\ntitle: 三台\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]\nuntil: 2s\n',
   ],
   ['diagnose', 'zoo.cfg', zooCfg],
   ['check-history', 'ops.ndjson', '{"client":1,"op":"create","path":"/a","value":"1","from":0,"to":1}\n'],
@@ -54,8 +54,9 @@ describe.each([
 
 it('a story may hold a zoo.cfg with the line ends of Windows', async () => {
   const story = {
-    zablab: 1,
-    ensemble: { zooCfg: crlf(zooCfg) },
+    zablab: 3,
+    ensemble: { zooCfg: crlf(zooCfg), clientExpiry: false },
+    network: { partitions: 'stall' },
     steps: [{ at: '0s', start: 'all' }],
     until: '2s',
   };

@@ -40,7 +40,7 @@ const folder = place.path;
 
 const start = { at: '0s', start: 'all' };
 const create = { at: '1s', create: { path: '/a', data: 'x' } };
-const story = { zablab: 2, ensemble: { servers: 1 }, steps: [start, create], until: '3s' };
+const story = { zablab: 3, ensemble: { servers: 1 }, steps: [start, create], until: '3s' };
 const withSteps = (...steps: readonly object[]) => ({ ...story, steps: steps as typeof story.steps });
 
 function textOf(one: Parameters<typeof assertHolds>[0], options: HoldsOptions = {}): string {

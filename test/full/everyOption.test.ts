@@ -10,7 +10,7 @@ import { client } from '../search/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 
 const half =
-  'zablab: 1\nensemble: { servers: 4, variants: [half-is-a-quorum] }\nsteps:\n  - { at: 0s, start: [1, 2] }\n  - { at: 3s, start: [3, 4] }\nuntil: 8s\n';
+  'zablab: 3\nensemble: { servers: 4, variants: [half-is-a-quorum] }\nsteps:\n  - { at: 0s, start: [1, 2] }\n  - { at: 3s, start: [3, 4] }\nuntil: 8s\n';
 const edn = (...lines: readonly string[]): string => lines.map((line) => `{:process ${line}}\n`).join('');
 const files = {
   'links.txt': 'https://example.org/#homework=1&student=Ada&leader=1&rung=sid\n',
@@ -37,7 +37,7 @@ const files = {
   'half.yaml': half,
   'plain.sh': `exec ${client('plain')}`,
   'sound.yaml':
-    'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, kill: leader }\nuntil: 8s\n',
+    'zablab: 3\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, kill: leader }\nuntil: 8s\n',
   'slow.mjs':
     'export default async (client) => { await (await client.connect()).sleep(3000); throw new Error("no"); };',
   'holds.mjs':

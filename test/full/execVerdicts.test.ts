@@ -108,7 +108,7 @@ it('names a fault that needs more servers', async () => {
 });
 
 it('check refuses a module with a story or with several invariants, unless a test imports it', async () => {
-  const story = "{ zablab: 2, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 'all' }] }";
+  const story = "{ zablab: 3, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 'all' }] }";
   const { zablab } = laboratory({
     'list.mjs':
       "import { always } from 'zablab/test'; export default [{ story: 'one-write', claim: always(() => false) }];",
@@ -122,7 +122,7 @@ it('check refuses a module with a story or with several invariants, unless a tes
   expect(checked.map(({ verdict }) => verdict)).toEqual(['invalid', 'invalid', 'skipped', 'skipped']);
 });
 
-const STORY = 'zablab: 2\nensemble: { servers: 3 }\nuntil: 900s\nsteps:\n  - { at: 0s, start: all }\n';
+const STORY = 'zablab: 3\nensemble: { servers: 3 }\nuntil: 900s\nsteps:\n  - { at: 0s, start: all }\n';
 const BREAKS = 'breaks: [proposals are synced before their ACK]\n';
 
 it.each([

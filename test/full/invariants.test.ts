@@ -132,7 +132,7 @@ it('no answered write is lost, whatever is overwritten, deleted or cut off', asy
         servers.some((server) => /down|looking/.test(server.mode) || server.has(write)),
       ),
   );
-  const story = { zablab: 2, ensemble: { servers: 3, tickTime: 500 }, until: '8s' };
+  const story = { zablab: 3, ensemble: { servers: 3, tickTime: 500 }, until: '8s' };
   const holds = fc.property(anyFaultPlan({ busyMs: 6_000 }), (faults) =>
     assertHolds({ ...story, steps: [...steps, ...faults] }, { claim, folder: project.path }),
   );
@@ -141,7 +141,7 @@ it('no answered write is lost, whatever is overwritten, deleted or cut off', asy
 
 it('the page opens at the violation of an invariant, with the values that it has read', async () => {
   const story = {
-    zablab: 2,
+    zablab: 3,
     ensemble: { servers: 3 },
     steps: [start, { at: '1s', create: { path: '/a', data: '<b>' } }],
     until: '20s',
@@ -169,7 +169,7 @@ import { breachOf } from 'zablab/fast-check';
 import { always, anyFaultPlan, assertHolds } from 'zablab/test';
 import { invariant } from 'zablab/node-test';
 const story = {
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3, variants: ['no-trunc'], release: '3.9.5' },
   network: { partitions: 'drop' },
   steps: [
@@ -192,7 +192,7 @@ export const all = () => [
   invariant('b', { story, claim: always('applied', ({ data }) => data.zxid > 0) }),
 ];
 // @ts-expect-error -- it has no steps
-export const wrong = () => assertHolds({ zablab: 2, ensemble: { servers: 3 } });
+export const wrong = () => assertHolds({ zablab: 3, ensemble: { servers: 3 } });
 `,
   });
   consumer.remove();

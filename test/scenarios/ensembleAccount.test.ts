@@ -10,7 +10,7 @@ import { storedCase } from '../search/storedCases.ts';
 
 describe('the ensemble', () => {
   const plain = (rest: string) =>
-    resolveScenario(readStory(`{ zablab: 2, ensemble: { servers: 3 }, ${rest} }`).scenario);
+    resolveScenario(readStory(`{ zablab: 3, ensemble: { servers: 3 }, ${rest} }`).scenario);
 
   it('must have been started, whatever is expected', () => {
     expect(said(plain('steps: [], expect: [{ leader: none }]'))).toBe('noVerdict: no server was started');
@@ -29,7 +29,7 @@ describe('the ensemble', () => {
   it('has served if it is a standalone server that takes time to start', () => {
     const story = resolveScenario(
       readStory(
-        `{ zablab: 2, ensemble: { servers: 1, standalone: true, startup: 300ms }, steps: [{ at: 0s, start: all }, ${SESSION}] }`,
+        `{ zablab: 3, ensemble: { servers: 1, standalone: true, startup: 300ms }, steps: [{ at: 0s, start: all }, ${SESSION}] }`,
       ).scenario,
     );
     expect(said(story)).toBe('passed');
@@ -49,7 +49,7 @@ describe('the ensemble', () => {
   const lost = cfgOf(() => 'localhost');
   const restarted = (more: string, rest = '') =>
     resolveScenario(
-      readStory(`{ zablab: 2, ensemble: { zooCfg: ${cfgOf((id) => `zk${id}`)} }, until: 9s, ${rest}
+      readStory(`{ zablab: 3, ensemble: { zooCfg: ${cfgOf((id) => `zk${id}`)} }, until: 9s, ${rest}
         steps: [{ at: 0s, start: all }, ${more} { at: 5s, restart: all, zooCfg: ${lost} }] }`).scenario,
     );
 
@@ -65,7 +65,7 @@ describe('the ensemble', () => {
   /** With this bug, servers never agree. */
   const stubborn = (ensemble: string, steps: string, rest = '') =>
     resolveScenario(
-      readStory(`{ zablab: 2, ensemble: { ${ensemble}, tickTime: 500, variants: [never-change-vote] }, until: 9s,
+      readStory(`{ zablab: 3, ensemble: { ${ensemble}, tickTime: 500, variants: [never-change-vote] }, until: 9s,
         ${rest} steps: [{ at: 0s, start: all }, ${steps}] }`).scenario,
     );
 
@@ -93,7 +93,7 @@ describe('the ensemble', () => {
   });
 
   const upgraded = (more: string) =>
-    readStory(`{ zablab: 2, ensemble: { servers: 3, release: 3.4.14 }, until: 20s, steps: [{ at: 0s, start: all },
+    readStory(`{ zablab: 3, ensemble: { servers: 3, release: 3.4.14 }, until: 20s, steps: [{ at: 0s, start: all },
       ${SESSION}, { at: 2s, restart: 1, release: 3.5.9 }, ${more}] }`).scenario;
   const refusing = upgraded('{ at: 4s, restart: 2, release: 3.5.9 }');
 

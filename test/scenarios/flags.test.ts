@@ -11,7 +11,7 @@ import {
 import { diagnose } from '../../apps/diagnose/remedies/diagnose.ts';
 
 const storyOf = (story: object): Scenario =>
-  readStory(JSON.stringify({ zablab: 1, until: '20s', ...story })).scenario;
+  readStory(JSON.stringify({ zablab: 3, until: '20s', ...story })).scenario;
 
 const run = (story: object, ...settings: readonly string[]): RunResult =>
   runScenario(resolveScenario(applySettings(storyOf(story), settings)));

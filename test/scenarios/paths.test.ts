@@ -15,8 +15,9 @@ import {
 import { occurrenceText } from '../../search/shrink/occurrenceText.ts';
 
 const storyOf = (steps: Scenario['steps'], more: Partial<Scenario> = {}): Scenario => ({
-  zablab: 1,
-  ensemble: { servers: 3 },
+  zablab: 3,
+  ensemble: { servers: 3, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }, ...steps],
   ...more,
 });

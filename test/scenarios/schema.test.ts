@@ -10,7 +10,12 @@ import { isValid } from './schemaValidator.ts';
 const file = new URL('../../scenarios/scenario.schema.json', import.meta.url);
 const schema = jsonSchema();
 
-const base = { zablab: 1, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] };
+const base = {
+  zablab: 3,
+  ensemble: { servers: 3, clientExpiry: false },
+  network: { partitions: 'stall' },
+  steps: [{ at: '0s', start: 'all' }],
+};
 const withStep = (step: unknown): unknown => ({ ...base, steps: [...base.steps, step] });
 
 const good: readonly unknown[] = [

@@ -13,7 +13,7 @@ import { storedCase } from './storedCases.ts';
 
 const ensemble = { servers: 3, spare: [4], tickTime: 200, maxNotificationInterval: 400 } as const;
 const storyOf = (steps: Scenario['steps'], rest: Partial<Scenario> = {}): Scenario => ({
-  zablab: 2,
+  zablab: 3,
   ensemble,
   steps: [{ at: '0s', start: [1, 2, 3, 4] }, ...steps],
   until: '4s',

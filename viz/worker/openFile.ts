@@ -18,6 +18,7 @@ import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { isWritten } from '../../scenarios/story/shape/checkScenario.ts';
 import { asText } from '../../scenarios/story/syntax/decode.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 /** A larger recording has more events than the page can hold. */
 const RECORDING_BYTES_MAX = 32_000_000;
@@ -59,7 +60,9 @@ async function storyToShow(text: string): Promise<Scenario> {
     if (!isWritten(value)) resolveScenario(value as Scenario);
     return { story: value as Scenario };
   });
-  return withSteadyEnd(isWritten(story) ? (await import('./writtenStory.ts')).caseToShow(text) : story);
+  return withSteadyEnd(
+    isWritten(story) ? (await import('./writtenStory.ts')).caseToShow(text) : migrated(story),
+  );
 }
 
 async function whole(

@@ -2,7 +2,7 @@
 import { conditionsMet } from '../../../scenarios/run/markExercise.ts';
 import { changeCount, type Exercise, exerciseNamed } from '../../../scenarios/story/exercises.ts';
 import { answerTo, caseOf, studentKey } from '../../../scenarios/story/homework.ts';
-import { changesIn } from '../../../scenarios/story/link/changesIn.ts';
+import { ageOf, changesIn } from '../../../scenarios/story/link/changesIn.ts';
 import { type HandIn, homeworkIn } from '../../../scenarios/story/link/handIn.ts';
 import { readWith } from '../../files/inputFile.ts';
 import { judged, runRemark } from '../../output/report/record.ts';
@@ -126,7 +126,7 @@ function exerciseMark(entry: Entry, exercise: Exercise, owner: Entry, context: C
       checkMessage('check.tooManyChanges', { title, changes: changeCount(changes), changesMax }),
     ];
   try {
-    const met = conditionsMet(exercise.name, changes);
+    const met = conditionsMet(exercise.name, changes, ageOf(params));
     const unmet = conditions.flatMap(({ text }, index) => (met[index] ? [] : text));
     const sameAs = owner === entry ? null : placeOf(owner);
     return [unmet.length === 0 ? 'right' : 'wrong', checkMessage('check.exercise', { title, unmet, sameAs })];

@@ -34,7 +34,7 @@ import { bugReport } from './bugReport.ts';
 import type { conformCommand } from './declaration.ts';
 import { documentOf, type Played, printPlayed, recordOf, totalOf } from './realReport.ts';
 import { playMessage } from './realTexts.ts';
-import { warnOfStory } from '../../stories/warnings.ts';
+import { warnOfReleases } from '../../stories/warnings.ts';
 import { withPendingSteps } from '../../../scenarios/run/steadyEnd.ts';
 
 type Options = OptionsOf<typeof conformCommand> & { readonly real: string };
@@ -62,7 +62,7 @@ export async function conformStories(
     // The model goes on with the pending steps after the end, so real servers must get them, too.
     const whole = found.recorded === undefined ? withPendingSteps(asked.scenario) : asked.scenario;
     const prepared = withPatchesOf(zooKeeper, whole === asked.scenario ? asked : prepareStory(whole, found));
-    warnOfStory(prepared.scenario, word, context);
+    warnOfReleases([prepared.scenario], word, context);
     const about = { subject, shown: word, folder: found.path && word } as const;
     return { name: found.fallbackName, about, command: commandOf(word, options), prepared };
   });

@@ -45,7 +45,7 @@ it.each([
     { at: '1s', start: 1 },
     { after: 'syncReceived by 1', wait, powerOff: 1, unsynced: 'lost' },
   ];
-  const story = { zablab: 2, ensemble: { servers }, disk: { sync: '5ms' }, steps, until: '3s' };
+  const story = { zablab: 3, ensemble: { servers }, disk: { sync: '5ms' }, steps, until: '3s' };
   expect(scriptFor(story).obstacles).toEqual(obstacles);
 });
 
@@ -55,7 +55,7 @@ it('a script awaits a sync of the configuration on each server that a reconfig r
     { at: '1s', reconfig: { add: [4], through: 3 } },
   ];
   const ensemble = { servers: 4, observers: [4], reconfigEnabled: true };
-  const { cues } = scriptFor({ zablab: 2, ensemble, steps, until: '2s' });
+  const { cues } = scriptFor({ zablab: 3, ensemble, steps, until: '2s' });
   const synced = cues.filter((cue) => cue.do === 'diskEnds' && cue.isOfConfig && cue.atUs > 1_000_000);
   expect(new Set(synced.map(({ node }) => node))).toEqual(new Set([1, 2, 3, 4]));
 });

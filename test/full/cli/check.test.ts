@@ -26,7 +26,7 @@ beforeAll(() => {
   writeFileSync(inFolder('good', 'a.yml'), smallStory);
   writeFileSync(
     inFolder('good', 'deep', 'c.json'),
-    '{"zablab": 1, "ensemble": {"servers": 1}, "steps": [{"at": "0s", "start": 1}]}',
+    '{"zablab": 3, "ensemble": {"servers": 1}, "steps": [{"at": "0s", "start": 1}]}',
   );
   writeFileSync(inFolder('good', 'deep', 'notes.md'), '# none');
   writeFileSync(inFolder('good', '.hidden', 'x.yaml'), 'no story');
@@ -36,7 +36,7 @@ beforeAll(() => {
   writeFileSync(inFolder('bad', 'nasty.yaml'), nasty);
   writeFileSync(inFolder('wrong', 'a.yaml'), smallStory.replace('start: all', 'start: 9'));
   writeFileSync(inFolder('wrong', 'b.yaml'), smallStory);
-  writeFileSync(inFolder('wrong', 'c.json'), '{"zablab": 1');
+  writeFileSync(inFolder('wrong', 'c.json'), '{"zablab": 3');
   symlinkSync(inFolder('nowhere'), inFolder('wrong', 'd.yaml'), 'junction');
   writeFileSync(inFolder('one.yaml'), smallStory);
 });

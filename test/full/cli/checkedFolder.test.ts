@@ -20,7 +20,7 @@ const folder = folderWith({
   'runner.test.mjs': 'import { test } from "node:test";\ntest("x", () => {});',
   'ok.yaml': smallStory,
   'unmet.yaml':
-    'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { every: 1s, from: 2s, times: 2, expect: { leader: any } }\nexpect:\n  - { leader: any }\n  - { leader: none }\n',
+    'zablab: 3\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { every: 1s, from: 2s, times: 2, expect: { leader: any } }\nexpect:\n  - { leader: any }\n  - { leader: none }\n',
   'zoo.cfg': 'tickTime=500\ndataDir=/data\nclientPort=2181\n',
   'package.json': '{}',
   'README.md': '# notes',
@@ -134,7 +134,7 @@ it.each([
 
 it('a search judges the expectations of its story with other delays, and says how often', async () => {
   const story = (bound: string) =>
-    `{ zablab: 2, ensemble: { servers: 3 }, network: { latency: 1ms..100ms }, steps: [{ at: 0s, start: all }, { at: 3s, kill: leader }], expect: [{ outage: { atMost: ${bound} } }], until: 10s }`;
+    `{ zablab: 3, ensemble: { servers: 3 }, network: { latency: 1ms..100ms }, steps: [{ at: 0s, start: all }, { at: 3s, kill: leader }], expect: [{ outage: { atMost: ${bound} } }], until: 10s }`;
   const own = folderWith({ 'tight.yaml': story('1s'), 'wide.yaml': story('3s') });
   const fuzz = (...words: string[]) => zablab(['fuzz', ...words, '--workers', '1'], { directory: own.path });
   const [tight, wide] = [

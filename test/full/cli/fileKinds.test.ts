@@ -159,9 +159,9 @@ it('a program that Node cannot load is refused', async () => {
 });
 
 it.each([
-  ['zablab: 1\nensemble:\n  zooCfg: |\n    tickTime=500\n', 'a story'],
-  ['{\n "steps": [{ "client": 1, "op": 2 }], "ensemble": {}, "zablab": 1 }', 'a story'],
-  ['const story = {\n  zablab: 1 };\nexport default () => {};', 'a client program'],
+  ['zablab: 3\nensemble:\n  zooCfg: |\n    tickTime=500\n', 'a story'],
+  ['{\n "steps": [{ "client": 1, "op": 2 }], "ensemble": {}, "zablab": 3 }', 'a story'],
+  ['const story = {\n  zablab: 3 };\nexport default () => {};', 'a client program'],
   ['{:process 0, :type :invoke, :f :read}', 'a client history'],
   ['{"case": "a", "config": {"servers": [1', 'a capture of a real ZooKeeper'],
 ])('%j is %s', async (content, kind) => {

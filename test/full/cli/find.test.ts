@@ -23,7 +23,7 @@ function inFolder(files = {}) {
 }
 
 /** A longer list of servers is rolled out by restarts. */
-const TWO_LISTS = `zablab: 2
+const TWO_LISTS = `zablab: 3
 ensemble:
   servers: [{ id: 1, members: [1, 2, 3] }, { id: 2, members: [1, 2, 3] }, { id: 3, members: [1, 2, 3] }, 4, 5]
   tickTime: 200
@@ -72,7 +72,7 @@ it('says that it has found none, and fails for the violations that it has met', 
 
 it('guided runs are the same on two threads, in shards that divide their span, and in a file of results', async () => {
   const { json } = inFolder({
-    'alone.yaml': 'zablab: 2\nensemble: { servers: 1, standalone: true }\nsteps: [{ at: 0s, start: all }]\n',
+    'alone.yaml': 'zablab: 3\nensemble: { servers: 1, standalone: true }\nsteps: [{ at: 0s, start: all }]\n',
   });
   const search = ['fuzz', 'alone.yaml', '--runs', '240'];
   const whole = await json(...search, '--workers', '2');

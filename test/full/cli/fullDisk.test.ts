@@ -13,7 +13,7 @@ import { fillDisk, isPosix } from '../../support/system.ts';
 import { zablab } from './withCode.ts';
 
 const inputs = {
-  'two.yaml': `zablab: 2
+  'two.yaml': `zablab: 3
 ensemble: { servers: 4, variants: [half-is-a-quorum] }
 steps:
   - { at: 0s, partition: [[1, 2], [3, 4]] }

@@ -11,7 +11,7 @@ import { folderWith } from '../../cli/terminal.ts';
 import { given } from '../../support/given.ts';
 import { zablab as command } from './withCode.ts';
 
-const grow = `zablab: 1
+const grow = `zablab: 3
 ensemble:
   servers: [{ id: 1, members: [1, 2, 3] }, { id: 2, members: [1, 2, 3] }, { id: 3, members: [1, 2, 3] }, 4, 5]
 steps:
@@ -22,7 +22,7 @@ steps:
 expect:
   - { leader: any }
 `;
-const one = 'zablab: 1\nensemble: { servers: 3, tickTime: 200 }\nsteps:\n  - { at: 0s, start: all }\n';
+const one = 'zablab: 3\nensemble: { servers: 3, tickTime: 200 }\nsteps:\n  - { at: 0s, start: all }\n';
 
 const folder = folderWith({
   'grow.yaml': grow,

@@ -41,12 +41,12 @@ it.each([
   expect(err).toContain('even without added faults');
   expect(err.split('even without')[0]).not.toMatch(/was found|passed|runs +\d/);
   expect(err).not.toContain('optional');
-  expect(idleIn(out)).toEqual([expect.stringMatching(/reconfig.*at that time: 1;.*"zablab: 3"/)]);
+  expect(idleIn(out)).toEqual([expect.stringMatching(/reconfig.*at that time: 1/)]);
 });
 
-it.each(['named', 'vain'])('does not advise format 3 for %s.yaml', async (name) => {
+it.each(['named', 'vain'])('does not advise `optional` for %s.yaml', async (name) => {
   const { out, code } = await zablab(`fuzz ${name}.yaml --runs 3 --workers 1 --json`);
-  expect([code, idleIn(out)]).toEqual([3, [expect.not.stringMatching(/zablab: 3|optional/)]]);
+  expect([code, idleIn(out)]).toEqual([3, [expect.not.stringMatching(/optional/)]]);
 });
 
 it.each(['new', 'waits'])('passes %s.yaml without a note', async (name) => {

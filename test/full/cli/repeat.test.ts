@@ -12,7 +12,7 @@ import { isFull, oneIn } from '../../support/amount.ts';
 import { zablab as command } from './withCode.ts';
 
 const story = (ensemble: string): string =>
-  `zablab: 2\nensemble: { ${ensemble} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, write: { path: /a, value: b } }\nuntil: 6s\n`;
+  `zablab: 3\nensemble: { ${ensemble} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, write: { path: /a, value: b } }\nuntil: 6s\n`;
 const files = {
   'my story.yaml': story('servers: 2, variants: [ack-before-sync]'),
   'sound.yaml': story('servers: 3'),

@@ -1,6 +1,6 @@
 /** `zablab run`. */
 import { readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
@@ -14,7 +14,7 @@ const folder = folderWith({
   'small.yaml': smallStory,
   'wrong.yaml': smallStory.replace('leader: any', 'leader: 1'),
   'my story.yaml': smallStory,
-  'clients.yaml': `zablab: 1
+  'clients.yaml': `zablab: 3
 ensemble: { servers: [1, 2, { id: 3, log: 1.1-1.4 }] }
 steps:
   - { at: 0s, start: all }
@@ -22,7 +22,7 @@ steps:
   - { at: 4s, kill: 1 }
 until: 5s
 `,
-  'zoo.yaml': `zablab: 1
+  'zoo.yaml': `zablab: 3
 ensemble:
   zooCfg: |
     tickTime=2000
@@ -63,14 +63,6 @@ describe('a built-in story', () => {
     const { out } = await zablab(['run', 'paused-leader']);
     expect(out).not.toMatch(/^(?:remedy|price) /m);
     expect((await zablab(['run', 'paused-leader', '--detail'])).out).toMatch(/^remedy +Change syncLimit/m);
-  });
-
-  it('prints no note about its format, which a file of that format does', async () => {
-    const cut = ['--do', '1s cut 1-3 for 30s', '--until', '90s', '--json'];
-    const noteOf = async (word: string): Promise<boolean> =>
-      (await zablab(['run', word, ...cut])).out.includes('"networkNote"');
-    expect(await noteOf('one-write')).toBe(false);
-    expect(await noteOf(resolve('scenarios/stories/writes/one-write.yaml'))).toBe(true);
   });
 });
 
@@ -180,7 +172,7 @@ describe('zablab run', () => {
 
   it('exits with 1 if a property breaks unexpectedly', async () => {
     const variant = ['--set', 'variants=half-is-a-quorum', '--servers', '4'];
-    const text = `zablab: 1\nensemble: { servers: 4, variants: [half-is-a-quorum] }\nsteps:\n  - { at: 0s, partition: [[1, 2], [3, 4]] }\n  - { at: 0s, start: all }\nuntil: 3s\n`;
+    const text = `zablab: 3\nensemble: { servers: 4, variants: [half-is-a-quorum] }\nsteps:\n  - { at: 0s, partition: [[1, 2], [3, 4]] }\n  - { at: 0s, start: all }\nuntil: 3s\n`;
     writeFileSync(join(folder.path, 'split.yaml'), text);
     const { code, out } = await zablab(['run', 'split.yaml', '--json'], here);
     expect(code).toBe(1);
@@ -323,7 +315,7 @@ describe('zablab run --trace', () => {
       seed: 'a/1',
       digest: documentOf(out).digest,
       rows: lines.length,
-      scenario: { zablab: 1, seed: 'a/1' },
+      scenario: { zablab: 3, seed: 'a/1' },
       run: { seed: 'a/1', untilUs: 5_000_000 },
     });
     lines.forEach((line, i) => expect(JSON.parse(line)).toMatchObject({ i }));

@@ -6,7 +6,7 @@ import type { ResultDocument } from '../../../api/index.ts';
 import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
-const noQuorum = `zablab: 1
+const noQuorum = `zablab: 3
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: 1 }
@@ -14,7 +14,7 @@ steps:
 expect: [{ unanswered: all }]
 until: 5s
 `;
-const laterSteps = `zablab: 1
+const laterSteps = `zablab: 3
 ensemble: { servers: 2, forceSync: false }
 steps:
   - { at: 0s, start: all }

@@ -33,7 +33,7 @@ const lock = { at: '1s', create: { path: '/lock', data: 'a', ephemeral: true, by
 const set = { at: '1200ms', set: { path: '/lock', data: 'b', by: 'alice' } };
 const kill = { at: '2s', kill: 'leader' };
 const storyOf = (steps: readonly object[] = [lock, set, kill], more: object = {}) => ({
-  zablab: 2,
+  zablab: 3,
   ensemble: { servers: 3 },
   steps: [start, ...steps] as (typeof start)[],
   until: '4s',

@@ -21,8 +21,9 @@ afterAll(() => place.remove());
 const folder = place.path;
 
 const story: Scenario = {
-  zablab: 1,
-  ensemble: { servers: 1 },
+  zablab: 3,
+  ensemble: { servers: 1, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [
     { at: '0s', start: 'all' },
     { at: '2s', write: { path: '/config', value: 'on', through: 'leader' } },
@@ -217,7 +218,7 @@ describe('a canary', () => {
     for (let index = 0; index < 20; index++) await zk.create(`/n${index}`);
   };
   const withStep = (step: object) =>
-    ({ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }, step] }) as Scenario;
+    ({ zablab: 3, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }, step] }) as Scenario;
   const lostReply = withStep({ at: '0s', on: '2nd create', loseReply: 'any' });
 
   it('is found by an error of ZooKeeper that a fault causes', async () => {

@@ -10,8 +10,9 @@ import { knownUs } from '../../../search/shrink/moments.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 
 const storyOf = (...steps: Scenario['steps']): Scenario => ({
-  zablab: 1,
-  ensemble: { servers: 3, tickTime: 200 },
+  zablab: 3,
+  ensemble: { servers: 3, tickTime: 200, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }, ...steps],
   until: '3m',
 });
@@ -21,14 +22,6 @@ async function outcomesOf(story: Scenario, count: number) {
   const subject = storySubject(story);
   return await Promise.all(
     Array.from({ length: count }, async (_, run) => await subject.play(subject.draw(`1/${run}`))),
-  );
-}
-
-function addedVerbs(story: Scenario): ReadonlySet<string> {
-  const subject = storySubject(story);
-  const drawn = Array.from({ length: 300 }, (_, run) => subject.draw(`1/${run}`));
-  return new Set(
-    drawn.flatMap(({ story: { steps }, kept }) => steps.slice(kept).flatMap((step) => Object.keys(step))),
   );
 }
 
@@ -64,12 +57,6 @@ it('added faults overlap those of the story, and end none of them', () => {
       if ((knownUs(step) ?? 21e6) < 21e6) for (const key of Object.keys(step)) during.add(key);
   }
   expect([...during]).toEqual(expect.arrayContaining(['partition', 'powerOff']));
-});
-
-it('a story that needs its older format gets no fault that would end its own', () => {
-  const own = storyOf({ at: '0s', cut: [2, 3] }, { at: '0s', partition: [[1], [2, 3]] });
-  const verbs = addedVerbs({ ...own, zablab: 2 });
-  expect(['partition', 'cut', 'flap', 'bridge', 'kill'].filter((verb) => verbs.has(verb))).toEqual(['kill']);
 });
 
 it('a story and the default search get faults of single clients, and a profile without sessions gets none', async () => {

@@ -122,7 +122,8 @@ it('`everything` is another name of `writes`', () => {
 
 describe('stories that it has found in the sound model', () => {
   const violatedBy = (story: Omit<Scenario, 'zablab'>) =>
-    playStory(resolveScenario({ zablab: 1, ...story })).failure?.property ?? null;
+    playStory(resolveScenario({ zablab: 3, network: { partitions: 'stall' }, ...story })).failure?.property ??
+    null;
   const ensemble = { servers: 1, standalone: true };
   const start = { at: '0s', start: 'all' } as const;
   const write = (at: string) => ({ at, write: { path: '/x', value: '1', through: 1 } });
@@ -179,12 +180,12 @@ describe('stories that it has found in the sound model', () => {
     const three = { servers: 3, tickTime: 200, syncLimit: 12 };
     const story = {
       ensemble: three,
-      network: { latency: '1ms' },
+      network: { latency: '1ms', partitions: 'stall' },
       bugs: 'as-released',
       steps,
       until: '2s',
     } as const;
-    const { run, failure } = playStory(resolveScenario({ zablab: 1, ...story }));
+    const { run, failure } = playStory(resolveScenario({ zablab: 3, ...story }));
     expect(failure).toBeNull();
     // The old write has got a zxid, and was refused.
     const { tree } = (asServer(run.world.stateOf(3)) as Server).database;

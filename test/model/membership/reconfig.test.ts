@@ -26,7 +26,7 @@ const brokenIn = (text: string): readonly string[] =>
     mood === 'always' && !held ? [name] : [],
   );
 
-const FIXED = 'zablab: 2\nbugs: fixed\nnetwork: { latency: 1ms }\ndisk: { sync: 1ms }';
+const FIXED = 'zablab: 3\nbugs: fixed\nnetwork: { latency: 1ms }\ndisk: { sync: 1ms }';
 
 it('with the fix, a server without a dynamic file remembers a pending change after a restart', () => {
   const story = `${FIXED}
@@ -88,7 +88,7 @@ it('a promoted observer loses a committed change with all rules of the release, 
 it('a leader that cannot rewrite zoo.cfg while it commits keeps the pending configuration', () => {
   const loadedWith = (variants: string) => {
     const { scenario } = readStory(`
-zablab: 2
+zablab: 3
 ensemble: { servers: 3, tickTime: 200, variants: [${variants}] }
 network: { latency: 1ms }
 disk: { sync: 10ms }
@@ -111,7 +111,7 @@ until: 2.21s`);
 });
 
 it('proposal-replaces-config: a learner keeps the committed configuration that came with a SNAP', () => {
-  const story = `zablab: 2
+  const story = `zablab: 3
 ensemble: { servers: 2, spare: [3, 4], standaloneEnabled: false }
 network: { latency: 1ms }
 disk: { sync: 10ms }

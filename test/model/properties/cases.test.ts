@@ -14,8 +14,9 @@ const counts = (verdicts: readonly PropertyVerdict[]): Readonly<Record<string, n
 const casesIn = (story: Scenario) => counts(runScenario(resolveScenario(story)).properties);
 
 const storyOf = (...steps: Scenario['steps']): Scenario => ({
-  zablab: 1,
-  ensemble: { servers: 3 },
+  zablab: 3,
+  ensemble: { servers: 3, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps,
   until: '6s',
 });

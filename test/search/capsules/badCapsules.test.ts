@@ -31,9 +31,9 @@ const bad: Readonly<Record<string, readonly [string | Uint8Array, RegExp]>> = {
     new Uint8Array([0x1f, 0x8b, 0xff, 0xfe]),
     /^a\.zsim: expected a capsule, found a file that is not UTF-8 text/u,
   ],
-  'another format': ['zablab: 1\n', /^a\.zsim:1:1: this is not JSON: Unexpected token$/u],
+  'another format': ['zablab: 3\n', /^a\.zsim:1:1: this is not JSON: Unexpected token$/u],
   'a story': [
-    '{"zablab":1,"ensemble":{"servers":3},"steps":[]}',
+    '{"zablab":3,"ensemble":{"servers":3},"steps":[]}',
     /^a\.zsim:1:1: expected a capsule, found a story/u,
   ],
   'a list': ['[]', /^a\.zsim:1:1: expected an object/u],

@@ -20,8 +20,9 @@ it('holds for random incidents', async () => {
 });
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({
-  zablab: 1,
-  ensemble: { servers: 3 },
+  zablab: 3,
+  ensemble: { servers: 3, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps,
   until: '60s',
   ...more,

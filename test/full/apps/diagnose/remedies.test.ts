@@ -19,8 +19,9 @@ import { wrongAddresses } from '../../../../apps/diagnose/remedies/wrongAddresse
 import { stories } from '../../../../scenarios/story/builtIn/stories.ts';
 
 const incident = (ensemble: AuthoredEnsemble, steps: readonly AuthoredStep[], until: string): Scenario => ({
-  zablab: 1,
+  zablab: 3,
   ensemble,
+  network: { partitions: 'stall' },
   steps: [{ at: '0s', start: 'all' }, ...steps],
   until,
 });
@@ -231,5 +232,5 @@ it('without a quorum, another server is proposed before a setting that would hel
     ],
     for: '27s',
   };
-  expect(diagnosed({ ...incident({ servers: 4 }, [split], '80s'), zablab: 2 }).remedy?.kind).toBe('server');
+  expect(diagnosed({ ...incident({ servers: 4 }, [split], '80s'), network: {} }).remedy?.kind).toBe('server');
 });

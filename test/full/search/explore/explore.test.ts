@@ -21,8 +21,9 @@ interface SearchOrder {
 }
 
 const idle: Scenario = {
-  zablab: 1,
-  ensemble: { servers: 2 },
+  zablab: 3,
+  ensemble: { servers: 2, clientExpiry: false },
+  network: { partitions: 'stall' },
   steps: [
     { at: '0s', start: 'all' },
     { at: '1s', write: { through: 2, path: '/x', value: 0, session: 'kept' } },
@@ -113,9 +114,9 @@ describe('a search through every order', () => {
 
   it('forces the order of what was under way with a constant latency when the story ended', () => {
     const story: Scenario = {
-      zablab: 1,
-      ensemble: { servers: 3, release: '3.8.5' },
-      network: { latency: '1ms' },
+      zablab: 3,
+      ensemble: { servers: 3, release: '3.8.5', clientExpiry: false },
+      network: { latency: '1ms', partitions: 'stall' },
       disk: { sync: '1ms' },
       steps: [
         { at: '0s', start: 'all' },
@@ -131,8 +132,9 @@ describe('a search through every order', () => {
 
   it('forces the order of what has waited for the end of a partition', () => {
     const story: Scenario = {
-      zablab: 1,
-      ensemble: { servers: 2, variants: ['ZOOKEEPER-2845'] },
+      zablab: 3,
+      ensemble: { servers: 2, variants: ['ZOOKEEPER-2845'], clientExpiry: false },
+      network: { partitions: 'stall' },
       steps: [{ at: '0s', start: 'all' }],
       until: '0.9s',
     };
@@ -217,9 +219,9 @@ describe('the number of states', () => {
     [2, 4_337],
   ])('after a crash among %i servers is %i', (servers, states) => {
     const story: Scenario = {
-      zablab: 1,
-      ensemble: { servers },
-      network: { latency: '1ms' },
+      zablab: 3,
+      ensemble: { servers, clientExpiry: false },
+      network: { latency: '1ms', partitions: 'stall' },
       disk: { sync: '1ms' },
       steps: [{ at: '0s', start: 'all' }],
       until: '0.9s',

@@ -162,7 +162,7 @@ it.each([
   ],
   ['a forced expiry', '', 'expire: all', 'an "expire" step'],
 ])('%s is neither a difference nor a harm', async (_, settings, step, text) => {
-  const story = `zablab: 2\nensemble: { servers: 3${settings} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, ${step} }\n`;
+  const story = `zablab: 3\nensemble: { servers: 3${settings} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, ${step} }\n`;
   const own = folderWith({ 'story.yaml': story });
   onTestFinished(() => own.remove());
   const { stories } = await played(['story.yaml'], own.path);
@@ -180,7 +180,7 @@ it('names the violation of a story that harms no client', async () => {
 });
 
 const playedText = async (story: string) => {
-  const own = folderWith({ 'story.yaml': `zablab: 2\nnetwork: { latency: 1ms }\n${story}` });
+  const own = folderWith({ 'story.yaml': `zablab: 3\nnetwork: { latency: 1ms }\n${story}` });
   onTestFinished(() => own.remove());
   const words = ['conform', 'story.yaml', '--real', DEBIAN, await quickStart(), '--lang', 'en'];
   const { code, out } = await zablab(words, { directory: own.path, env: process.env });

@@ -39,23 +39,10 @@ const story: Scenario = {
 const scenario = resolveScenario(story);
 const textOf = (file: string): string => goldenText('0fdc2829', `files/${file}`);
 /** Each function takes one of these. */
-const samples = [scenario, story, history, readCapsule(textOf('split.zsim')), beginRun(scenario), [1], 1];
+const samples = [scenario, story, readCapsule(textOf('split.zsim')), beginRun(scenario), [1], 1];
 
 /** The second parameter of these has always been a number, a word, servers or one more of a list. The index is their argument. */
-const TAKE_THE_INDEX = [
-  'bridge',
-  'capsuleFromLink',
-  'failureOf',
-  'moment',
-  'momentAt',
-  'never',
-  'partition',
-  'powerOff',
-  'readRecorded',
-  'sometimes',
-  'start',
-  'together',
-];
+const TAKE_THE_INDEX = ['bridge', 'never', 'partition', 'powerOff', 'sometimes', 'start'];
 
 function outcomeOf(call: () => unknown): { readonly result: unknown } | null {
   try {

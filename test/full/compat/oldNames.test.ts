@@ -1,9 +1,12 @@
 /** Stored files and links have names that today's manual lacks. The lists here are copies, so a name that the readers lose fails its test. */
-import { expect, it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import { readStory, resolveScenario } from 'zablab';
 import { readAddress } from '../../../viz/state/address.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
-import { zablab } from '../../cli/terminal.ts';
+import { folderWith, zablab } from '../../cli/terminal.ts';
+import { goldenText } from '../../compat/golden.ts';
 
 const events = {
   roundStart: 'roundStarted',
@@ -87,6 +90,23 @@ it.each(Object.entries(stories))('a link to the story %s shows %s', (old, curren
 it('a story with the bug ZOOKEEPER-4541 has ZOOKEEPER-4882', () => {
   const withBug = (bug: string) => opened({ ensemble: { servers: 3, variants: [bug] } }).run;
   expect(withBug('ZOOKEEPER-4541')).toEqual(withBug('ZOOKEEPER-4882'));
+});
+
+it('the report of old results counts their goals and properties under the current names', async () => {
+  const stored = goldenText('b269c750', 'files/results.ndjson');
+  const names = Object.entries({ ...properties, ...goals });
+  const renamed = names.reduce((text, [old, current]) => text.replaceAll(`"${old}"`, `"${current}"`), stored);
+  expect(renamed).not.toBe(stored);
+  async function reportOf(results: string): Promise<readonly string[]> {
+    const folder = folderWith({ 'results.ndjson': results });
+    onTestFinished(() => folder.remove());
+    await zablab(['report', 'results.ndjson'], { directory: folder.path });
+    const report = readFileSync(join(folder.path, 'zablab-report.html'), 'utf8');
+    return (report.match(/(?:<li>|Coverage goals not reached)[^<]*/g) ?? []).toSorted();
+  }
+  const report = await reportOf(stored);
+  expect(report).toContain('<li>one transaction per zxid: held in 3 cases');
+  expect(report).toEqual(await reportOf(renamed));
 });
 
 it('the command that repeats a run of the profile `everything` is accepted', async () => {

@@ -1,2 +1,6 @@
-export const story = 'pair.yaml';
-export const always = ({ servers }) => servers.every((server) => !server.exists('/a'));
+import { always } from 'zablab/test';
+
+export default {
+  story: 'pair.yaml',
+  claim: always(({ servers }) => servers.every((server) => !server.exists('/a'))),
+};

@@ -19,7 +19,7 @@ import {
   shown,
   textsBelow,
 } from './opener.ts';
-import { quickly, slowCase } from '../support/amount.ts';
+import { oneIn, slowCase } from '../support/amount.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -70,7 +70,7 @@ it('has at most 15 controls and 45 words beside a captioned picture of half the 
       // With less motion it stands still.
       expect(await page.getByRole('button', { name: 'Pause', exact: true }).count()).toBe(0);
       await prepare(page);
-      for (const hash of quickly(5, [
+      for (const hash of oneIn(5, [
         '#view=start&theme=dark',
         '#view=learn&lang=zh-CN',
         '#view=bugs&theme=dark',
@@ -142,7 +142,7 @@ slowCase('three gestures show why a minority cannot write', async () => {
 });
 
 // Each mostly waits for late requests, in a context of its own.
-it.concurrent.each(quickly(3, ['index.html', 'article.html', 'article.zh-CN.html']))(
+it.concurrent.each(oneIn(3, ['index.html', 'article.html', 'article.zh-CN.html']))(
   `%s loads at most ${FIRST_LOAD_KB_MAX} kB of gzipped script`,
   async (file) => {
     const files = await firstLoad(opener.browser, opener.url + file, 'dist/page');

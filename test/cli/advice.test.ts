@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { adviceFor, commandsPrintedBy, expectToWork, mistakes } from './advice.ts';
 import { zablab } from './terminal.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 it.each([
   ['10s crash leader', '10s kill leader'],
@@ -55,7 +55,7 @@ it('a JIRA id never leads to another bug', async () => {
   );
 });
 
-it.each(quickly(3, Object.entries(mistakes)))(
+it.each(oneIn(3, Object.entries(mistakes)))(
   '%s: the first refusal ends in a command that works',
   async (_kind, lines) => {
     let advice: string | null = null;
@@ -64,7 +64,7 @@ it.each(quickly(3, Object.entries(mistakes)))(
   },
 );
 
-it.each(quickly(2, ['list lost write', 'help crash'], 1))(
+it.each(oneIn(2, ['list lost write', 'help crash'], 1))(
   'the commands that "%s" prints work',
   async (line) => {
     const commands = await commandsPrintedBy(line.split(' '));

@@ -6,7 +6,6 @@ import { withoutRootFor } from '../support/withoutRoot.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 import { isPosix } from '../support/system.ts';
 import { shellWords } from '../../cli/terminal/oneLine.ts';
-import { quickly } from '../support/amount.ts';
 
 const header = JSON.stringify({
   version: '0.0.1',
@@ -206,7 +205,7 @@ const cases: readonly (readonly string[])[] = [
 ];
 
 describe('bad input is one line and exit code 2', () => {
-  it.each(quickly(2, ['en', 'zh-CN']))('in %s', async (language) => {
+  it.each(['en', 'zh-CN'])('in %s', async (language) => {
     let transcript = '';
     for (const typed of cases) {
       const { code, out, err } = await zablab(typed, {

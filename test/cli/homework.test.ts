@@ -6,12 +6,12 @@ import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 import { electionLadder } from '../../viz/experiment/election.ts';
 import { given } from '../support/given.ts';
 import { folderWith, zablab } from './terminal.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 const answerOf = (student: string) => answerTo(caseOf({ homework: '1', student }));
 
 it('the answer to each case is what its run shows', () => {
-  const students = Array.from({ length: isQuick ? 8 : 40 }, (_, at) => `student ${at}`);
+  const students = Array.from({ length: isFull ? 40 : 8 }, (_, at) => `student ${at}`);
   const seen = students.map((student) => {
     const { store, summary } = replayOfStory('all-at-once', caseOf({ homework: '1', student }).settings);
     const { row, leader } = given(summary.last.lastElection);

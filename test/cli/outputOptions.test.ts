@@ -7,7 +7,7 @@ import { optionName } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { serve } from '../../cli/entries/serve.ts';
 import { holdsOutput, marked } from '../../cli/files/outputKinds.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 import { builtProgram, answerOf } from './host.ts';
 import { folderWith, repository, smallStory, zablab } from './terminal.ts';
 
@@ -112,7 +112,7 @@ describe.each(fileOptions)('$name $option', (output) => {
 });
 
 // These do their work, so `npm test` has a third of them.
-it.each(quickly(3, fileOptions))(
+it.each(oneIn(3, fileOptions))(
   '$name $option replaces an empty file, and then only its own, unchanged output',
   async (output) => {
     const { name, example, writes } = output;

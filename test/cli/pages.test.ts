@@ -5,7 +5,7 @@ import { optionName } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { widthOf } from '../../cli/terminal/width.ts';
 import { zablab } from './terminal.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 const pages = [
   [],
@@ -69,7 +69,7 @@ describe('help pages', () => {
       examples.push(...typed);
     }
     for (const line of new Set(examples)) {
-      const part = isQuick && line === 'check' ? ['--shard', '1/30'] : [];
+      const part = !isFull && line === 'check' ? ['--shard', '1/30'] : [];
       expect((await zablab([...wordsOf(line), ...part])).code, line).toBeLessThan(2);
     }
   });

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../scenarios/run/version.ts';
 import { binary, folderWith, repository, smallStory, zablabProcess } from './terminal.ts';
 import { isPosix } from '../support/system.ts';
-import { quickly, slowCase } from '../support/amount.ts';
+import { oneIn, slowCase } from '../support/amount.ts';
 
 const folder = folderWith({
   'wrong.yaml': smallStory.replace('leader: any', 'leader: 1'),
@@ -29,7 +29,7 @@ async function withOutputTo(stdout: number | 'pipe', ...argv: readonly string[])
 
 describe.concurrent('the command', () => {
   it.for(
-    quickly(3, [
+    oneIn(3, [
       {
         does: 'runs fresh-five',
         words: ['fresh-five'],
@@ -66,7 +66,7 @@ describe.concurrent('the command', () => {
   });
 
   it.for(
-    quickly(2, [
+    oneIn(2, [
       { words: ['wrong.yaml'], code: 1 },
       { words: ['fresh-five', '--detail'], code: 0 },
     ]),

@@ -12,7 +12,7 @@ import { unmodelledBugs } from '../../model/bugs/unmodelled.ts';
 import { isRelease, nearestRelease, releaseNamed } from '../../model/index.ts';
 import { publishedReleases } from '../../model/nearestRelease.ts';
 import { storedFailure } from '../../tools/generate/pins/storedFailures.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 import { given } from '../support/given.ts';
 import { zablab } from './terminal.ts';
 
@@ -53,7 +53,7 @@ it.each([
 });
 
 describe.each(
-  quickly(3, [
+  oneIn(3, [
     'run one-write',
     'check one-write',
     'measure --runs 1',

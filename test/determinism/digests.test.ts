@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { computeDigests } from '../../tools/generate/pins/digests.ts';
 import { type StoryRun, storyRuns } from '../../tools/generate/pins/storyRuns.ts';
 import pinned from './pinned.json' with { type: 'json' };
-import { isQuick, quickly } from '../support/amount.ts';
+import { isFull, oneIn } from '../support/amount.ts';
 
 function digestOf({ name, begin, untilUs }: StoryRun): readonly [string, string] {
   const run = begin();
@@ -16,9 +16,9 @@ function digestOf({ name, begin, untilUs }: StoryRun): readonly [string, string]
 it('the digests are the pinned ones', () => {
   const some = () => ({
     ...pinned,
-    elections: { ...pinned.elections, ...Object.fromEntries(quickly(5, storyRuns).map(digestOf)) },
+    elections: { ...pinned.elections, ...Object.fromEntries(oneIn(5, storyRuns).map(digestOf)) },
   });
-  expect(isQuick ? some() : computeDigests()).toEqual(pinned);
+  expect(isFull ? computeDigests() : some()).toEqual(pinned);
 });
 
 it('all pinned digests differ', () => {
@@ -47,7 +47,7 @@ function oneRun(): readonly [string, unknown] {
 }
 
 it('a worker thread, running the built code, computes the pinned digests', async () => {
-  const [code, expected] = isQuick ? oneRun() : await allRuns();
+  const [code, expected] = isFull ? await allRuns() : oneRun();
   const source = `import { parentPort } from 'node:worker_threads';
     ${code}
     parentPort.postMessage(digests);`;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { failingBugs, pathOfFailure } from '../../tools/generate/pins/storedFailures.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
-import { oneIn, quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 const folder = folderWith({
   'assertion.yaml': `zablab: 3
@@ -40,7 +40,7 @@ it('a file of no known kind is told what the command takes', async () => {
   ]);
 });
 
-it.each(quickly(7, oneIn(20, failingBugs)))('the failure of %s goes through each command', async (bug) => {
+it.each(oneIn(50, failingBugs))('the failure of %s goes through each command', async (bug) => {
   const [story, capsule, page] = [pathOfFailure(bug), `${bug}.zsim`, `${bug}.html`];
   const ran = await typed('run', story);
   expect(ran.code).toBe(1);

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { failingBugs, failureThrough, storedFailure } from '../../tools/generate/pins/storedFailures.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 import { given } from '../support/given.ts';
 
 it('each bug has one, and each belongs to a bug', () => {
@@ -10,7 +10,7 @@ it('each bug has one, and each belongs to a bug', () => {
   expect(files.toSorted()).toEqual(failingBugs.map((bug) => `${bug}.yaml`).toSorted());
 });
 
-it.each(quickly(8, failingBugs))('%s fails, and does not with its fix', (bug) => {
+it.each(oneIn(8, failingBugs))('%s fails, and does not with its fix', (bug) => {
   const story = given(storedFailure(bug));
   expect(story.steps.length).toBeLessThanOrEqual(20);
   expect(failureThrough(bug, story), 'run: npm run failures').not.toBeNull();

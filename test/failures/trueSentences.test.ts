@@ -7,7 +7,7 @@ import { serverAt, type ZabStates } from '../../scenarios/run/serverFacts.ts';
 import { throws } from '../../sim/data/thrown.ts';
 import { AssertionError, Trace, type TraceRow } from '../../sim/index.ts';
 import { failingBugs, storedFailure } from '../../tools/generate/pins/storedFailures.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 import { given } from '../support/given.ts';
 
 type Params = Record<'server' | 'leader' | 'zxid' | 'epoch', number> & Record<'voters' | 'removed', number[]>;
@@ -108,7 +108,7 @@ function falseSentences(story: Scenario): readonly string[] {
 const isDisturbed = (trace: Trace, { i }: TraceRow): boolean =>
   [...trace.rows()].slice(i).some(({ kind }) => kind === 'fault');
 
-it.each(quickly(30, failingBugs))(
+it.each(oneIn(30, failingBugs))(
   'each claim about the failure of %s is true, also with another seed',
   (bug) => {
     const story = given(storedFailure(bug));

@@ -5,7 +5,7 @@ import { beginRun, resolveScenario, runScenario, withInterventions } from '../..
 import { faultRecords, faultVerbs } from '../../scenarios/story/verbs/faults.ts';
 import { Run, World } from '../../sim/index.ts';
 import { prober, working } from './probe.ts';
-import { isFull, isQuick, quickly } from '../support/amount.ts';
+import { isFull, oneIn } from '../support/amount.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 
 type Lines = readonly string[];
@@ -104,7 +104,7 @@ describe('by experiment', () => {
   });
 
   it('a fault outlasts a shorter one of the same verb', () => {
-    for (const fault of quickly(
+    for (const fault of oneIn(
       4,
       faults.filter((_one, index) => index % 3 === 0),
     ))
@@ -117,7 +117,7 @@ describe('by experiment', () => {
   it('pairs and triples hinder exactly while one of them lasts', async () => {
     await fc.assert(
       fc.property(anySpans, (spans) => check(spans)),
-      { numRuns: isFull ? 2_000 : isQuick ? 10 : 40 },
+      { numRuns: isFull ? 2_000 : 10 },
     );
   }, 600_000);
 
@@ -208,7 +208,7 @@ describe('two faults on one thing', () => {
 
 describe('formats 1 and 2', () => {
   it('have the run of format 3 where no faults overlap', () => {
-    for (const fault of quickly(
+    for (const fault of oneIn(
       4,
       faults.filter((_one, index) => index % 3 === 0),
     )) {

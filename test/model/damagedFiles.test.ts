@@ -14,7 +14,7 @@ import {
   writes,
 } from './confirmedStories.ts';
 import { narrated } from './narrated.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 const textOf = (story: Scenario): string => narrated(story).text;
 const stoppedIn = (text: string): readonly number[] =>
@@ -24,7 +24,7 @@ const stoppedIn = (text: string): readonly number[] =>
 const stopped = (story: Scenario): readonly number[] => stoppedIn(textOf(story));
 
 describe('at the end of a role', () => {
-  it.each(quickly(5, releases))('followers of %s find a damaged record, and elect no leader', (release) => {
+  it.each(oneIn(5, releases))('followers of %s find a damaged record, and elect no leader', (release) => {
     const story: Scenario = {
       ...damagedFollowers({ release, tickTime: 500 }),
       until: '600s',
@@ -114,7 +114,7 @@ describe('a start', () => {
 
 describe('a leader that reads a DIFF from its damaged log', () => {
   it.each(
-    quickly(
+    oneIn(
       3,
       [
         ['3.4.14', /3 sends 1 .*SNAP.*/],

@@ -15,7 +15,7 @@ import {
 } from '../../model/server/sessions/clientList.ts';
 import { faultsInForce } from '../../sim/faults/lastingFaults.ts';
 import type { Network } from '../../sim/network/network.ts';
-import { isQuick, quickly, slowCase } from '../support/amount.ts';
+import { isFull, oneIn, slowCase } from '../support/amount.ts';
 
 const storyOf = (steps: readonly object[], until: string) =>
   resolveScenario({
@@ -72,7 +72,7 @@ it('a server finds its clients in a long list, also after a fork has changed it'
         }
       }
     }),
-    { numRuns: isQuick ? 6 : 30 },
+    { numRuns: isFull ? 30 : 6 },
   );
 });
 
@@ -101,7 +101,7 @@ it('the network finds the connections of a process among many, and faults of cli
 });
 
 it.each(
-  quickly(3, [
+  oneIn(3, [
     ['a follower', { restart: 1 }],
     ['a follower that loses power', { powerOff: 1, for: '100ms' }],
     ['the leader', { restart: 'leader' }],

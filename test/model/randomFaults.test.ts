@@ -8,7 +8,7 @@ import { type EnsembleServer, makeZxid, properties } from '../../model/index.ts'
 import type { Fault } from '../../sim/index.ts';
 import { ensemble } from './ensemble.ts';
 import { type ObservedFault, start, Story } from './worlds.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { checked } from '../support/checked.ts';
 
 const sid = fc.integer({ min: 1, max: 5 });
@@ -95,7 +95,7 @@ describe('random faults', () => {
         }).until(400_000);
         expect(story.broken).toEqual([]);
       }),
-      { numRuns: isQuick ? 6 : 40, seed: 1 },
+      { numRuns: isFull ? 40 : 6, seed: 1 },
     );
   });
 

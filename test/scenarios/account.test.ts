@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { type Entry, together, verdictOf } from '../../scenarios/run/account/account.ts';
 import { said, SESSION, storyOf } from './accounts.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 const AT_3 = '{ at: 1s, create: { path: /a, through: 3 } }';
 
@@ -166,7 +166,7 @@ describe('a step', () => {
     ['at: 8s, set: { path: /a, data: x }', 'no reply', 'at: 7s, set: { path: /a, data: x }', SESSION],
   ];
 
-  it.each(quickly(5, cases).map(([missed, why, twin, before]) => ({ missed, why, twin, before })))(
+  it.each(oneIn(5, cases).map(([missed, why, twin, before]) => ({ missed, why, twin, before })))(
     '{ $missed } has not happened: $why',
     ({ missed, why, twin, before }) => {
       const after = (step: string) => said(storyOf([before ?? [], `{ ${step} }`].flat().join(', ')));

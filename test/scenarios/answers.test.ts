@@ -5,7 +5,7 @@ import { bugStories, stories } from '../../scenarios/story/builtIn/stories.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { Trace } from '../../sim/index.ts';
 import { given } from '../support/given.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 /** By story: words of the answer, and a sentence of the run that confirms them. */
 const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
@@ -204,7 +204,7 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
 };
 
 describe('the answer of a story', () => {
-  it.each(quickly(4, Object.entries(claims)))('%s: is what happens', (name, own) => {
+  it.each(oneIn(4, Object.entries(claims)))('%s: is what happens', (name, own) => {
     const story = given(storyNamed(name));
     const { answer } = story;
     if (answer === undefined) throw new Error('it has none');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { errorOf, good, withEnsemble, withLine } from './errorOf.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { verbs } from '../../scenarios/story/verbs/all.ts';
 
 /** Stands in a story where the error should point. */
@@ -295,7 +295,7 @@ describe('a story that means harm is refused quickly', () => {
   });
 
   it('thousands of keys are looked through in linear time', () => {
-    const keys = Array.from({ length: isQuick ? 6_000 : 60_000 }, (_, index) => `key${index}: 1`);
+    const keys = Array.from({ length: isFull ? 60_000 : 6_000 }, (_, index) => `key${index}: 1`);
     expect(errorOf(keys.join('\n'))).toContain('the format version is missing');
   });
 

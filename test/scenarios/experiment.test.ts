@@ -16,7 +16,7 @@ import { failureThrough, storedFailure } from '../../tools/generate/pins/storedF
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { given } from '../support/given.ts';
 import { conditionOf } from '../../cli/search/condition.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 import { judgeAlone } from '../../scenarios/run/judge.ts';
 
 afterEach(() => void vi.restoreAllMocks());
@@ -93,7 +93,7 @@ it('a quiet story whose replay with the open bugs is in a loop ends, and says wh
   ).toBeLessThan(100_000);
 });
 
-it.each(quickly(2, ['check'], 1))('%s says that, too', async () => {
+it.each(oneIn(2, ['check'], 1))('%s says that, too', async () => {
   const folder = folderWith({
     'quiet.yaml': JSON.stringify({ ...STORM, expect: [{ leader: 1 }], until: '60s' }),
   });

@@ -5,7 +5,7 @@ import { knownBugBehind } from '../../scenarios/run/knownBug.ts';
 import { asServer } from '../../model/index.ts';
 import { missedIn } from '../../scenarios/run/account/account.ts';
 import { Trace } from '../../sim/index.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 /** Server 3 leads. A write takes three zxids, with the opening and the closing of its session. */
 const storyOf = (lines: readonly string[], ensemble: object = {}, until = '4s') =>
@@ -98,7 +98,7 @@ describe('an earlier disk is restored', () => {
   });
 
   // The longer run forgets its first transactions.
-  it.each([isQuick ? ([400, 'DIFF'] as const) : ([3_000, 'SNAP'] as const)])(
+  it.each([isFull ? ([3_000, 'SNAP'] as const) : ([400, 'DIFF'] as const)])(
     'has the backup after %i writes, and gets a %s',
     (count, mode) => {
       const scenario = resolveScenario({

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 function rowsOf(steps: Scenario['steps'], until = '60s'): readonly TraceRow[] {
   const trace = new Trace(0);
@@ -65,7 +65,7 @@ describe('a client', () => {
   });
 
   it('waits until the ensemble serves again, and continues with what it has not sent', () => {
-    const count = isQuick ? 200 : 2_000;
+    const count = isFull ? 2_000 : 200;
     const rows = rowsOf([
       start,
       { at: '2s', write: { path: '/x', value: '1', count } },

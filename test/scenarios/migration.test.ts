@@ -10,7 +10,7 @@ import {
   type Scenario,
   writeStory,
 } from '../../api/index.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 function outcomeOf(story: Scenario) {
   const { verdict, properties, expectations } = runScenario(resolveScenario(story));
@@ -45,7 +45,7 @@ it.each(recorded)('$about, seed $story.seed: still $verdict', ({ about: _about, 
   expect(outcomeOf(story)).toEqual(outcome);
 });
 
-it.each(quickly(4, recorded))(
+it.each(oneIn(4, recorded))(
   '$about, seed $story.seed: needs its migration, which can be saved',
   ({ about: _about, story, ...outcome }) => {
     expect(outcomeOf(renumbered(story))).not.toEqual(outcome);

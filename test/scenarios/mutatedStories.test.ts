@@ -15,7 +15,7 @@ import { withListsOfSides } from '../../scenarios/story/syntax/readStory.ts';
 import type { Action } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
 import { everyKey } from './everyKey.ts';
-import { isFull, isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -144,7 +144,7 @@ describe('a randomly changed story', () => {
         const error = errorOf(() => resolveScenario(checkScenario(value)));
         expect(error ?? '').not.toMatch(/undefined|NaN|\[object|\n/);
       }),
-      { numRuns: isFull ? 3_000 : isQuick ? 150 : 1_000 },
+      { numRuns: isFull ? 3_000 : 150 },
     );
   });
 
@@ -158,7 +158,7 @@ describe('a randomly changed story', () => {
         const written = withListsOfSides(JSON.parse(JSON.stringify(value)));
         expect(fromText).toBe(errorOf(() => resolveScenario(checkScenario(written))));
       }),
-      { numRuns: isFull ? 500 : isQuick ? 20 : 150 },
+      { numRuns: isFull ? 500 : 20 },
     );
   });
 
@@ -173,7 +173,7 @@ describe('a randomly changed story', () => {
         const laterUs = runScenario(scenario).endedAtUs - scenario.run.untilUs;
         expect(scenario.isOpenEnded === true ? Math.min(laterUs, 0) : laterUs).toBe(0);
       }),
-      { numRuns: isFull ? 150 : isQuick ? 8 : 50 },
+      { numRuns: isFull ? 150 : 8 },
     );
   });
 });

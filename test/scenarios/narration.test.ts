@@ -15,7 +15,7 @@ import { stories } from '../../scenarios/story/builtIn/stories.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { Trace } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 function narrated(story: Scenario) {
   const scenario = resolveScenario(story);
@@ -71,7 +71,7 @@ describe('the narration of fresh-five', () => {
 
 describe('the narration of every story', () => {
   it('has a line for each decision of each server', () => {
-    for (const story of quickly(10, stories)) {
+    for (const story of oneIn(10, stories)) {
       const { trace, lines } = narrated(story);
       const decisions = [...trace.rows()].filter(
         ({ kind, data }) =>

@@ -6,7 +6,7 @@ import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
 import { drawCase } from '../../search/fuzz/fuzzCase.ts';
 import { Trace } from '../../sim/index.ts';
-import { isFull, quickly } from '../support/amount.ts';
+import { isFull, oneIn } from '../support/amount.ts';
 
 const COUNTS = {
   en: /(?<count>\d+) of (?<total>\d+)[a-z ]*[,;] (?:a quorum|which a bug|(?<needed>\d+) needed)/g,
@@ -38,7 +38,7 @@ it('counts servers by the configurations that decided', { timeout: 300_000 }, ()
   );
   const wrong: string[] = [];
   const joint = new Set<string>();
-  for (const story of [...fixed, ...quickly(4, drawn)]) {
+  for (const story of [...fixed, ...oneIn(4, drawn)]) {
     const [scenario, trace] = [resolveScenario(story), new Trace()];
     runScenario(scenario, { trace });
     for (const line of narrateAll(scenario, trace.rows())) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { correctionAtPrompt } from '../../scenarios/story/intervention/corrections.ts';
 import { zablab } from '../cli/terminal.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 /** 5 leads. @returns The narration of all steps. */
 async function told(...steps: readonly string[]): Promise<string> {
@@ -25,14 +25,14 @@ const idsIn = (out: string, pattern: RegExp): readonly string[] =>
   [...out.matchAll(pattern)].map(([, id = '']) => id).toSorted();
 
 describe('in --do', () => {
-  it.each(quickly(5, ['leader', 'the leader | the rest', 'leader|rest', '5', '5|rest'], 1))(
+  it.each(oneIn(5, ['leader', 'the leader | the rest', 'leader|rest', '5', '5|rest'], 1))(
     'partition %s',
     async (sides) => {
       expect(await told(`2s partition ${sides}`)).toContain('partitioned: 5 | 1, 2, 3 and 4');
     },
   );
 
-  it.each(quickly(2, ['slow the leader 5ms', 'blockPort leader quorum']))(
+  it.each(oneIn(2, ['slow the leader 5ms', 'blockPort leader quorum']))(
     '%s is about four links',
     async (step) => {
       const lines = (await told(`2s ${step}`)).match(

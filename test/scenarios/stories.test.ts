@@ -15,7 +15,7 @@ import { badIn, missedIn, verdictOf } from '../../scenarios/run/account/account.
 import { loadStory, storyTitles } from '../../scenarios/story/builtIn/load.ts';
 import { stories } from '../../scenarios/story/builtIn/stories.ts';
 import { checkScenario } from '../../scenarios/story/shape/checkScenario.ts';
-import { isFull, quickly } from '../support/amount.ts';
+import { isFull, oneIn } from '../support/amount.ts';
 
 const run = (story: Scenario, ...settings: readonly string[]): RunResult =>
   runScenario(resolveScenario(applySettings(story, settings)));
@@ -35,10 +35,7 @@ const complaints = ({ expectations, properties, isOk }: RunResult): readonly str
   ...(isOk ? [] : ['not ok']),
 ];
 
-const seeds = quickly(
-  3,
-  Array.from({ length: isFull ? 20 : 3 }, (_, index) => `seed=${index + 1}`),
-);
+const seeds = Array.from({ length: isFull ? 20 : 1 }, (_, index) => `seed=${index + 1}`);
 
 const times = (fromMs: number, toMs: number, apartMs: number): readonly number[] =>
   Array.from({ length: Math.floor((toMs - fromMs) / apartMs) + 1 }, (_, index) => fromMs + index * apartMs);
@@ -60,7 +57,7 @@ describe('every story', () => {
     expect(new Set(stories.map(({ name }) => name)).size).toBe(stories.length);
   });
 
-  for (const story of quickly(2, stories)) {
+  for (const story of stories) {
     it(`${story.name} keeps what it promises, whatever the seed`, () => {
       for (const seed of seeds) {
         const result = run(story, seed);
@@ -78,7 +75,7 @@ describe('every story', () => {
   }
 
   it('gives the same result twice, and another digest with another seed', () => {
-    for (const story of quickly(30, stories)) {
+    for (const story of oneIn(30, stories)) {
       const first = run(story);
       expect(run(story)).toEqual(first);
       expect(first.digest).not.toBe(run(story, 'seed=another').digest);
@@ -128,14 +125,14 @@ describe('fresh-five, changed', () => {
 
   it('never fails falsely, whatever the start times: it is right, or it does not apply', () => {
     for (let id = 1; id <= 5; id++) {
-      for (const ms of quickly(12, times(0, 4_500, 130), id)) {
+      for (const ms of oneIn(12, times(0, 4_500, 130), id)) {
         expect(falseAlarms(run(freshFive, `start.${id}=${ms}ms`)), `start.${id}=${ms}ms`).toEqual([]);
       }
     }
   });
 
   it('nor with any number of servers, nor on any network', () => {
-    for (const servers of quickly(3, [1, 2, 3, 4, 6, 8, 9, 12, 21])) {
+    for (const servers of oneIn(3, [1, 2, 3, 4, 6, 8, 9, 12, 21])) {
       expect(falseAlarms(run(freshFive, `servers=${servers}`)), `servers=${servers}`).toEqual([]);
     }
     for (const latency of ['0s', '10us', '20ms', '1ms..80ms', '150ms']) {
@@ -153,7 +150,7 @@ describe('late-better-id, changed', () => {
 
   it('in between it is a race, and the story says so instead of guessing', () => {
     const races = [];
-    for (const ms of quickly(8, times(2_100, 2_900, 7))) {
+    for (const ms of oneIn(8, times(2_100, 2_900, 7))) {
       const result = run(named('late-better-id'), `start.4=${ms}ms`, `seed=${ms}`);
       expect(falseAlarms(result), `start.4=${ms}ms`).toEqual([]);
       if (result.expectations[0]?.unjudged !== null) races.push(ms);

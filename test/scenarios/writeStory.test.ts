@@ -14,7 +14,7 @@ import { drawStory } from '../../search/fuzz/drawStory.ts';
 import { drawSwarm } from '../../search/fuzz/swarm.ts';
 import { profileNames } from '../../search/fuzz/swarmSettings.ts';
 import { everyKey } from './everyKey.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 /** What comes back from the text is the same story, and the same run. */
 function expectSameAgain(story: Scenario): void {
@@ -84,12 +84,12 @@ describe('a story as the text of a file', () => {
           steps: [{ at: '1s', write: { path: '/a', value: text, through: 1 } }],
         });
       }),
-      { numRuns: isQuick ? 30 : 200 },
+      { numRuns: isFull ? 200 : 30 },
     );
   });
 
   it('whatever a campaign draws', () => {
-    for (let seed = 0; seed < (isQuick ? 4 : 20); seed++) {
+    for (let seed = 0; seed < (isFull ? 20 : 4); seed++) {
       const drawn = drawStory(
         drawSwarm({ profile: profileNames[seed % profileNames.length] ?? 'everything' }, `w${seed}`),
         `w${seed}`,

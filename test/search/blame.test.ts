@@ -22,7 +22,7 @@ import { failingBugs } from '../../tools/generate/pins/storedFailures.ts';
 import { inquire } from '../../search/damage/inquiry.ts';
 import { knownBugsOfHarm } from '../../search/damage/mistake.ts';
 import { given } from '../support/given.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 function inquiryOf(story: Scenario, harm?: 'split-brain' | 'lost-write') {
   const resolved = resolveScenario(story);
@@ -46,7 +46,7 @@ steps:
   - { at: 2s, restart: [2, 4] }
 until: 2.5s`).scenario;
 
-it.each(quickly(2, ['split-brain', 'lost-write'] as const))(
+it.each(oneIn(2, ['split-brain', 'lost-write'] as const))(
   'names the same bug, whichever harm comes first: %s',
   (harm) => {
     const { mistake, knownBug } = inquiryOf(TWO_SUSPECTS, harm);

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { fuzzCase, type FuzzCase, seedOfCase } from '../../api/index.ts';
 import type { ProfileName } from '../../search/fuzz/swarmSettings.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { storedCase } from './storedCases.ts';
 
 const RUNS = 12;
@@ -45,7 +45,7 @@ describe('a run that stops early', () => {
 
   it('has the same failures, at the same event', () => {
     const known = [true, false].map((isFull) => storedCase('ZOOKEEPER-2845', { isFull }));
-    const found = [known, ...both(isQuick ? 1 : RUNS, 'recovery', ['ZOOKEEPER-2845'])];
+    const found = [known, ...both(isFull ? RUNS : 1, 'recovery', ['ZOOKEEPER-2845'])];
     const failures = found.map((pair) => pair.map(({ played }) => played.failure));
     expect(failures.filter(([full]) => full !== null).length).toBeGreaterThan(0);
     expect(failures.filter(([full, early]) => early !== null && !isDeepStrictEqual(early, full))).toEqual([]);

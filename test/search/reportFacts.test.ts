@@ -12,7 +12,7 @@ import { explainFailure } from '../../search/explain/explain.ts';
 import { traceToBreach } from '../../search/explain/traceToBreach.ts';
 import { failingBugs, pathOfFailure, storedFailure } from '../../tools/generate/pins/storedFailures.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
-import { quickly, slowCase } from '../support/amount.ts';
+import { oneIn, slowCase } from '../support/amount.ts';
 import { given } from '../support/given.ts';
 
 function failureOf(bug: string) {
@@ -47,7 +47,7 @@ it.each([
   expect(headlineOf(bug).en).toBe(headline);
 });
 
-it.each(quickly(12, failingBugs))('the check that %s violates reports each value of its headline', (bug) => {
+it.each(oneIn(12, failingBugs))('the check that %s violates reports each value of its headline', (bug) => {
   const { en, 'zh-CN': chinese } = headlineOf(bug);
   expect(`${en} ${chinese}`).not.toMatch(/^Violated|被违反|\{\w|undefined|NaN/);
 });

@@ -15,7 +15,7 @@ import {
   tallyOf,
 } from '../../search/tally.ts';
 import { mergedFrom } from '../cli/results.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 const [small, name] = [fc.nat(3), fc.constantFrom('a', 'b', 'constructor')];
 const anyRun = fc
@@ -63,7 +63,7 @@ const anyRun = fc
       }) as unknown as Outcome,
   );
 const anyRuns = fc.array(anyRun, { minLength: 1, maxLength: 30, size: 'max' });
-const numRuns = isQuick ? 15 : 100;
+const numRuns = isFull ? 100 : 15;
 const anyCuts = fc.array(fc.nat(30));
 const anyOrder = fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity });
 

@@ -18,7 +18,7 @@ import {
   type Timed,
 } from '../../tools/generate/pins/registerRun.ts';
 import { PORT } from '../../tools/generate/pins/primaryBackup.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 const UNTIL_US = 1_200_000;
 
@@ -178,7 +178,7 @@ describe('any faults', () => {
         sought.advance(UNTIL_US);
         expect(outcome(sought)).toEqual(expected);
       }),
-      { numRuns: isQuick ? 12 : 60 },
+      { numRuns: isFull ? 60 : 12 },
     );
   });
 
@@ -200,7 +200,7 @@ describe('any faults', () => {
         run.advance(UNTIL_US);
         expect(outcome(run)).toEqual(outcome(headless));
       }),
-      { numRuns: isQuick ? 12 : 60 },
+      { numRuns: isFull ? 60 : 12 },
     );
   });
 

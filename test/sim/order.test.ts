@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Latency } from '../../sim/index.ts';
 import { type Act, dial, linkOf, listen, play, send, type Timed } from '../support/puppets.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -102,7 +102,7 @@ describe('order', () => {
           expect(read(texts(1, 'message'))).toEqual(numbered(lines));
         },
       ),
-      { numRuns: isQuick ? 25 : 150 },
+      { numRuns: isFull ? 150 : 25 },
     );
   });
 
@@ -129,7 +129,7 @@ describe('order', () => {
           expect(answers).toEqual(numbered(answers.length));
         },
       ),
-      { numRuns: isQuick ? 60 : 400 },
+      { numRuns: isFull ? 400 : 60 },
     );
   });
 });

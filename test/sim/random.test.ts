@@ -7,7 +7,7 @@ import { copyStream, deriveStream, drawBelow, drawUint32 } from '../../sim/rando
 import { type Fault, type Latency, Trace, type Unsynced } from '../../sim/index.ts';
 import { beginRegister, type Timed as TimedFault } from '../../tools/generate/pins/registerRun.ts';
 import { type Act, type Cast, play, type PlayOptions, type Timed } from '../support/puppets.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 describe('a stream', () => {
   it.each(['a', '1', 'S/17', 'ℤ≠☃', 'x'.repeat(64)])(
@@ -178,7 +178,7 @@ describe('streams are independent', () => {
         .filter(({ t }) => t < untilUs)
         .map((row) => JSON.stringify(row.kind === 'powerOff' ? { ...row, data: null } : row));
     let sameLoss = 0;
-    for (const seed of Array.from({ length: isQuick ? 8 : 24 }, (_, k) => `draw/${k}`)) {
+    for (const seed of Array.from({ length: isFull ? 24 : 8 }, (_, k) => `draw/${k}`)) {
       const [lost, prefix] = [rowsOf(seed, 'lost'), rowsOf(seed, 'prefix')];
       if (lossOf(lost).lost === 0) continue; // The disk was quiet at that moment: nothing is drawn.
       // What its disk kept shows when it boots; if it kept as little as without a draw, it never shows.

@@ -2,12 +2,10 @@
 import { it } from 'vitest';
 
 export const isFull = process.env['ZABLAB_FULL'] !== undefined;
-export const isQuick = !isFull;
 
 /** @returns One case in `count`, beginning with the case at `first`; all of them in `npm run test:full`. */
 export const oneIn = <Case>(count: number, cases: readonly Case[], first = 0): readonly Case[] =>
   cases.filter((_, index) => isFull || index % count === first);
-export const quickly = oneIn;
 
 /** For a slow case of a file whose other cases test the same feature. Only `npm run test:full` has it. */
 export const slowCase: typeof it = isFull ? it : ((() => {}) as unknown as typeof it);

@@ -19,7 +19,7 @@ import { runStory } from '../../viz/worker/runStory.ts';
 import { falseNumbers } from './falseNumbers.mjs';
 import { given } from '../support/given.ts';
 import { motionFaults, textOf } from './motionFaults.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 function play(figure: string) {
   const address = readAddress(figure, '');
@@ -42,7 +42,7 @@ function played(figure: string) {
 const figureOf = (name: string): string => given(sectionNamed(name, 'en')).figure;
 
 it.each(
-  quickly(
+  oneIn(
     3,
     [
       ['quorum', '', /2 of 5: no quorum.*waits 200ms.*3 now leads.*4 follows 3.*5 follows 3/s],
@@ -88,7 +88,7 @@ it.each(
 });
 
 it.each(
-  quickly(2, [
+  oneIn(2, [
     ['', /^1 joins,2 is not dropped,.* 9\.4\ss$/],
     ['&syncLimit=1', /^1 joins,2 is dropped,.* 1\.4\ss$/],
     ['&initLimit=1', /^1 never joins,2 is not dropped,.* 9\.4\ss$/],
@@ -144,7 +144,7 @@ it('the plan for a class has the sections with their questions', () => {
   );
 });
 
-it.each(quickly(6, sections, 2).map(({ figure }) => figure))(
+it.each(oneIn(6, sections, 2).map(({ figure }) => figure))(
   '%s has true captions, and survives its address',
   (figure) => {
     const { replay, layers } = played(figure);
@@ -156,7 +156,7 @@ it.each(quickly(6, sections, 2).map(({ figure }) => figure))(
 
 it.each([
   // The playground has no steps until the reader acts.
-  ...quickly(2, sections).map(({ name, figure }) => figure + (name === 'playground' ? '&do=2s kill 5' : '')),
+  ...oneIn(2, sections).map(({ name, figure }) => figure + (name === 'playground' ? '&do=2s kill 5' : '')),
   'story=fresh-five&from=4.26&layers=votes,plain,kill&do=4.3s kill 3&format=3',
   // A server that steps down was once drawn with the zxid of its first vote.
   'story=all-at-once&servers=3&tickTime=500&do=1.5s open 3&do=2s pause 3&do=6s resume 3&do=6s write 3 /a=1 session kept&format=3&layers=votes,epochs',

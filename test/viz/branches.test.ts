@@ -22,7 +22,7 @@ import { kindAt } from '../../viz/trace/columns.ts';
 import { momentAt } from '../../scenarios/story/intervention/moments.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 const noPlan: Plan = { branches: [{ name: null, interventions: [] }], shown: 0 };
 
@@ -182,7 +182,7 @@ describe('what is done directly after an event', () => {
           expect(kindAt(done.columns, before)).toBe(kindAt(story.columns, before));
         }
       }),
-      { numRuns: isQuick ? 2 : 6 },
+      { numRuns: isFull ? 6 : 2 },
     );
   });
 

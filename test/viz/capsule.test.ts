@@ -17,7 +17,7 @@ import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { capsuleNamed } from '../search/capsules/capsules.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 const openLink = (link: string, settings: Readonly<Record<string, string>> = {}) =>
   runStory({ source: { kind: 'capsule', link }, seed: null, settings, interventions: [] });
@@ -146,7 +146,7 @@ describe('a link to a failure', () => {
   });
 
   it('takes changes, and shows whether it still breaks', () => {
-    const { summary } = openLink(capsuleToLink(recorded), { variants: '', ...(isQuick && { until: '2s' }) });
+    const { summary } = openLink(capsuleToLink(recorded), { variants: '', ...(!isFull && { until: '2s' }) });
     expect(summary.capsule?.fidelity).toEqual({ kind: 'changed' });
     expect(summary.breach).toBeNull();
     expect(breachTexts(summary, null, english)?.provenance).toContain(

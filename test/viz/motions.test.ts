@@ -10,7 +10,7 @@ import { SERVER_MARK, withServers } from '../../viz/words/serverNames.ts';
 import { given } from '../support/given.ts';
 import { falseCaptions } from './falseCaptions.ts';
 import { layersOf, motionFaults, speeches, stepsOf, textOf } from './motionFaults.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 function storyOf(name: string) {
   const replay = replayOfStory(name);
@@ -98,7 +98,7 @@ it('the story of one write shows each of its hops', () => {
   expect(hops).toEqual(['asks', 'passes', 'proposes', 'commits', 'COMMIT', 'hears']);
 });
 
-it.each(quickly(3, ['why-a-quorum', 'resync-trunc', 'paused-client'], 2))(
+it.each(oneIn(3, ['why-a-quorum', 'resync-trunc', 'paused-client'], 2))(
   'each frame of %s agrees with its caption',
   (name) => {
     expect(motionFaults(replayOfStory(name), { width: 800, height: 560 })).toEqual([]);
@@ -106,7 +106,7 @@ it.each(quickly(3, ['why-a-quorum', 'resync-trunc', 'paused-client'], 2))(
 );
 
 it.each(
-  quickly(4, [
+  oneIn(4, [
     ['2 of 5: no', '1 of 5: no'],
     ['2 of 5: no quorum', '2 of 5'],
     ['reaches #1 and #2', 'reaches #1'],

@@ -10,7 +10,7 @@ import type { RanRun } from '../../viz/trace/protocol.ts';
 import { cursorAtRow, replayOf } from '../../viz/trace/replay.ts';
 import { failoverInEnglish } from '../../viz/words/failover.ts';
 import { liveRun } from '../../viz/worker/liveRun.ts';
-import { oneIn, quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 import { given } from '../support/given.ts';
 
 const runWith = (...kills: readonly string[]) => replayOfStory('steady-writes', {}, kills);
@@ -37,7 +37,7 @@ it('each message, also a ping, is on its way long enough to be seen', () => {
 });
 
 it.each(
-  quickly(2, [
+  oneIn(2, [
     [['2.5s kill 5'], /^Server 5 died, the others elected 4, and no write could be saved for 0\.\d\d\ss\.$/],
     [['2.5s kill 1'], /^Server 1 died, but 5 still leads/],
     [['2.5s kill 5', '4s kill 4', '6s kill 3'], /^Server 3 died, and the writes have stopped: 2 of 5/],

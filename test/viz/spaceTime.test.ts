@@ -17,7 +17,7 @@ import { lookOf } from '../../viz/trace/serverView.ts';
 import { TraceStore } from '../../viz/trace/traceStore.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 import { troubledReplay } from './troubledReplay.ts';
 
 const splitBrain = replayOfStory('split-brain');
@@ -56,7 +56,7 @@ const marksOf = (replay: Replay, outlook: ViewOptions) => {
   return { ...marks, at: [axis.ofRow(outlook.row), pointOf(outlook.row)] };
 };
 
-describe.each(quickly(3, runs, 1))('the diagram of %s', (_name, played) => {
+describe.each(oneIn(3, runs, 1))('the diagram of %s', (_name, played) => {
   const replay = played();
   const { columns, lastRow, summary } = replay;
 

@@ -7,7 +7,7 @@ import { type Flight, progressOf } from '../../viz/trace/flights.ts';
 import { momentOf } from '../../viz/trace/moments.ts';
 import { cursorAtRow } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
-import { isFull, isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { fullStage } from './stage.ts';
 import { type Scene, sceneAt } from '../../viz/picture/traffic.ts';
 import { troubledReplay } from './troubledReplay.ts';
@@ -119,7 +119,7 @@ describe('the picture', () => {
   });
 
   it('can be drawn all along the run', () => {
-    for (let row = 0; row <= lastRow; row += isFull ? 7 : isQuick ? 211 : 29) {
+    for (let row = 0; row <= lastRow; row += isFull ? 7 : 211) {
       for (const { progress, x, y } of sceneOf(row).messages) {
         expect(progress >= 0 && progress <= 1 && Number.isFinite(x) && Number.isFinite(y)).toBe(true);
       }

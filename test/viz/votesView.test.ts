@@ -8,7 +8,7 @@ import { Trace } from '../../sim/index.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { votesView } from '../../viz/tables/votes/votesView.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
-import { quickly } from '../support/amount.ts';
+import { oneIn } from '../support/amount.ts';
 
 const names = [
   'fresh-five',
@@ -33,7 +33,7 @@ function electionOf(server: Readonly<Server> | null): object | null {
   };
 }
 
-describe.each(quickly(5, names))('%s', (name) => {
+describe.each(oneIn(5, names))('%s', (name) => {
   const replay = replayOfStory(name);
   const viewAt = (i: number, selected: number | null = null) =>
     votesView(replay.store.stateAfter(i), selected);

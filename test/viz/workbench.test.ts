@@ -7,7 +7,7 @@ import { ELECTION_STORY } from '../../viz/state/requests.ts';
 import { electionLadder, rungNames } from '../../viz/experiment/election.ts';
 import { randomExample } from '../../scenarios/story/homework.ts';
 import { withField, withNewServer, withoutServer, withTimeToElect } from '../../viz/experiment/rows.ts';
-import { isQuick } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 
 function ladderOf(settings: Record<string, string>) {
   const { store, summary } = replayOfStory(ELECTION_STORY, settings);
@@ -45,7 +45,7 @@ it.each(rungNames)('each random example about the %s is possible, and lights tha
     state = (state * 48_271) % 2_147_483_647;
     return (state % 1_000) / 1_000;
   };
-  const ladders = Array.from({ length: isQuick ? 3 : 12 }, () => ladderOf(randomExample(rung, random)));
+  const ladders = Array.from({ length: isFull ? 12 : 3 }, () => ladderOf(randomExample(rung, random)));
   expect(ladders.filter(({ lit, impossible }) => lit[0] !== rung || impossible !== null)).toEqual([]);
   expect(new Set(ladders.map(({ leader }) => leader)).size).toBeGreaterThan(1);
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory, type HistoryReport } from '../../../clients/history/checkHistory.ts';
 import { readHistory } from '../../../clients/history/readHistory.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
-import { quickly } from '../../support/amount.ts';
+import { oneIn } from '../../support/amount.ts';
 import { soundHistory, textOf, withWrongReply } from './drawHistory.ts';
 import { hasTreeOrder } from './treeOracle.ts';
 
@@ -183,7 +183,7 @@ describe('a guarantee is not checked where an anomaly could hide', () => {
 
 it('agrees with a check that tries every order', () => {
   const reasons = new Set<string | null>();
-  for (const seed of quickly(
+  for (const seed of oneIn(
     10,
     Array.from({ length: 1_500 }, (_, index) => index),
   )) {

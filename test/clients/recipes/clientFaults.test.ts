@@ -5,7 +5,7 @@ import { trials } from '../../../clients/recipes/trials/all.ts';
 import { applyChanges } from '../../../scenarios/story/intervention/applyChanges.ts';
 import { drawFaults } from '../../../search/programs/drawFaults.ts';
 import { ordinal } from '../../../scenarios/text/format.ts';
-import { isFull, quickly } from '../../support/amount.ts';
+import { isFull, oneIn } from '../../support/amount.ts';
 
 const faults = [
   'NTH write: loseReply',
@@ -16,7 +16,7 @@ const faults = [
   'NTH write: isolate any with 3 for 12s',
 ];
 
-it.each(quickly(4, Object.keys(trials)))(
+it.each(oneIn(4, Object.keys(trials)))(
   '%s holds',
   async (program) => {
     const subject = await subjectOf({ profile: 'clients' });

@@ -11,7 +11,7 @@ import {
 import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { faultRecords, faultVerbs } from '../../../scenarios/story/verbs/faults.ts';
-import { quickly } from '../../support/amount.ts';
+import { oneIn } from '../../support/amount.ts';
 
 const ANSWERED = 'a request is answered';
 
@@ -75,7 +75,7 @@ describe('a leader that hangs is reported', () => {
   it.each(LASTING)('after a short %s', (fault, end) => {
     const ways = [`3s ${fault} for 50ms`, ...(end ? [`3s ${fault}; 3050ms ${end}`] : [])];
     const cases = ([1, 2, 3] as const).flatMap((zablab) => ways.map((lines) => ({ zablab, lines })));
-    for (const { zablab, lines } of quickly(3, cases, fault.length % 3))
+    for (const { zablab, lines } of oneIn(3, cases, fault.length % 3))
       expect(violatedIn({ ...HUNG_LEADER, zablab }, lines), `${lines} in format ${zablab}`).toContain(
         ANSWERED,
       );
@@ -132,7 +132,7 @@ describe('other hangs are reported', () => {
   ] as const;
   it.each(hangs)('%s', (name, property, atS, untilS) => {
     const story = { ...(storyNamed(name) as Scenario), until: `${untilS}s` };
-    for (const fault of quickly(3, faults, name.length % 3))
+    for (const fault of oneIn(3, faults, name.length % 3))
       expect(violatedIn(story, `${atS}s ${fault}`), fault).toContain(property);
   });
 });
@@ -145,7 +145,7 @@ describe('an ensemble that stays without a leader fails before any deadline', ()
     until: '20s',
   };
   const faults = ['15s hold 1>2 snap as never', '15s clock all rate 0.9', '15s slowDisk 6 30s'];
-  it.each(quickly(3, faults))('with %s', (lines) => {
+  it.each(oneIn(3, faults))('with %s', (lines) => {
     expect(resultOf(story, lines).account).toContainEqual(
       expect.objectContaining({ name: LEADERLESS, outcome: 'bad' }),
     );

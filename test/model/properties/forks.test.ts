@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { properties } from '../../../model/index.ts';
 import { beginRun, fuzzCase } from '../../../api/index.ts';
-import { isQuick } from '../../support/amount.ts';
+import { isFull } from '../../support/amount.ts';
 
 it.each(['everything', 'sessions'] as const)(
   'no property edits what it has copied for a fork, in a random run of %s',
@@ -20,7 +20,7 @@ it.each(['everything', 'sessions'] as const)(
     }));
     const { resolved } = fuzzCase({ profile }, 'forks', { eventsMax: 1 });
     const run = beginRun(resolved, { isUnchecked: true, properties: watched });
-    for (let event = 0; event < (isQuick ? 600 : 3_000) && run.step(resolved.run.untilUs); event++)
+    for (let event = 0; event < (isFull ? 3_000 : 600) && run.step(resolved.run.untilUs); event++)
       if (event % 50 === 0) run.fork();
     const edited = originals.filter(({ value, text }) => JSON.stringify(value) !== text);
     expect(originals.length).toBeGreaterThan(100);

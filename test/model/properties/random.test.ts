@@ -4,18 +4,18 @@ import { properties } from '../../../model/index.ts';
 import { outcomeOf } from './playedStory.ts';
 import { randomStory } from './randomStories.ts';
 import { rarePlaces } from './rarePlaces.ts';
-import { isQuick, quickly } from '../../support/amount.ts';
+import { isFull, oneIn } from '../../support/amount.ts';
 
 describe('random stories', () => {
   it('reach the places that a search should reach, but for the rarest', () => {
-    const outcomes = Array.from({ length: isQuick ? 3 : 20 }, (_, number) => outcomeOf(randomStory(number)));
+    const outcomes = Array.from({ length: isFull ? 20 : 3 }, (_, number) => outcomeOf(randomStory(number)));
     expect(outcomes.flatMap(({ broken, stopped }) => stopped ?? broken)).toEqual([]);
     const reached = new Set(outcomes.flatMap((one) => one.reached));
     const places = properties.filter(({ mood }) => mood === 'sometimes').map(({ name }) => name);
     const rare = [...rarePlaces.map(({ place }) => place), 'late NEWLEADER ACK not counted']; // Of 3.8.0: see the kill matrix.
-    expect(
-      quickly(places.length, places).filter((name) => !reached.has(name) && !rare.includes(name)),
-    ).toEqual([]);
+    expect(oneIn(places.length, places).filter((name) => !reached.has(name) && !rare.includes(name))).toEqual(
+      [],
+    );
   });
 
   it.each(rarePlaces)('of their own reach: $place', ({ place, story }) => {

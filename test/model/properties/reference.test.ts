@@ -10,7 +10,7 @@ import type { TransactionBody } from '../../../model/znodes/tree/transaction.ts'
 import { SharedMap } from '../../../sim/index.ts';
 import { outcomeOf, runOf } from './playedStory.ts';
 import { randomRequests } from './randomRequests.ts';
-import { isQuick } from '../../support/amount.ts';
+import { isFull } from '../../support/amount.ts';
 
 const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 const create = (path: string, flags = 0) => ({ type: 'create', path, data: '', acl, flags }) as const;
@@ -118,7 +118,7 @@ describe('the reference server', () => {
 });
 
 it('all kinds of requests under faults violate nothing, and give each promise cases to judge', () => {
-  const verdicts = Array.from({ length: isQuick ? 5 : 20 }, (_, number) => {
+  const verdicts = Array.from({ length: isFull ? 20 : 5 }, (_, number) => {
     const story = randomRequests(number);
     const run = runOf(story);
     run.advance(story.untilMs * 1_000);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Property, readProperties } from '../../../model/configuration/zooCfg/properties.ts';
-import { isQuick } from '../../support/amount.ts';
+import { isFull } from '../../support/amount.ts';
 
 const pairs = (text: string): readonly (readonly [string, string])[] =>
   readProperties(text).list.map(({ key, value }) => [key, value]);
@@ -151,7 +151,7 @@ describe('a file of properties', () => {
           .join('');
         expect(pairs(text)).toEqual(entries.map(({ key, value }) => [key, value]));
       }),
-      { numRuns: isQuick ? 30 : 200 },
+      { numRuns: isFull ? 200 : 30 },
     );
   });
 });

@@ -23,7 +23,7 @@ import { inquire } from '../../../search/damage/inquiry.ts';
 import { victoriesOf } from '../../../search/explain/victories.ts';
 import { failingBugs, storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { repository } from '../../cli/terminal.ts';
-import { quickly } from '../../support/amount.ts';
+import { oneIn } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';
 import { expectTrue } from './statements.mjs';
 
@@ -126,7 +126,7 @@ describe('the false step', () => {
   });
 });
 
-it.each(quickly(8, [...stories.filter(({ breaks }) => breaks).map(({ name }) => name), ...failingBugs]))(
+it.each(oneIn(8, [...stories.filter(({ breaks }) => breaks).map(({ name }) => name), ...failingBugs]))(
   'each harm to data of %s has a true argument of at most eight statements',
   (name) => {
     const scenario = scenarioOf(name);
@@ -215,7 +215,7 @@ describe('an election', () => {
   });
 
   it.each(
-    quickly(
+    oneIn(
       10,
       stories.filter(({ breaks }) => !breaks).map(({ name }) => name),
     ),

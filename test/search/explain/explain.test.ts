@@ -21,7 +21,7 @@ import { ASSERTION } from '../../../scenarios/run/failure.ts';
 import { propertyName } from '../../../scenarios/text/property.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import { type Broken, brokenBy, brokenStories } from './broken.ts';
-import { quickly } from '../../support/amount.ts';
+import { oneIn } from '../../support/amount.ts';
 
 const sentences = ({ lines }: Explanation, language: Language = 'en'): readonly string[] =>
   lines.map((line) => tell(line, language));
@@ -139,7 +139,7 @@ it('describes values in words', () => {
   expect(recorded('apply-twice').values).toMatch(/, delivered again$/);
 });
 
-describe.each(quickly(5, brokenStories))('$name, $property', (broken) => {
+describe.each(oneIn(5, brokenStories))('$name, $property', (broken) => {
   const { rows, breach } = traceToBreach(broken.scenario, broken.failure);
   const explanation = explained(broken);
 

@@ -11,7 +11,7 @@ import {
   shrinkStory,
   storyNamed,
 } from '../../../api/index.ts';
-import { oneIn, quickly } from '../../support/amount.ts';
+import { oneIn } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';
 
 const JIRA_IDS = [335, 962, 1154, 1156, 1192, 1282, 2355, 2845, 2959, 3911, 4394, 4646, 4712];
@@ -45,7 +45,7 @@ function outcomeOf(story: Scenario) {
 }
 
 describe('shrunk stories', () => {
-  it.each(quickly(3, shrunk))('$file: breaks what it says, and nothing without its variant', ({ story }) => {
+  it.each(oneIn(3, shrunk))('$file: breaks what it says, and nothing without its variant', ({ story }) => {
     const { isOk, properties } = runScenario(resolveScenario(story));
     const broken = properties.flatMap(({ name, mood, held }) => (mood === 'sometimes' || held ? [] : [name]));
     expect(broken.toSorted()).toEqual([...(story.breaks ?? [])].toSorted());
@@ -61,7 +61,7 @@ describe('shrunk stories', () => {
     },
   );
 
-  it.each(quickly(7, oneIn(3, shrunk)))('$file: another shrink changes nothing', ({ story }) => {
+  it.each(oneIn(21, shrunk))('$file: another shrink changes nothing', ({ story }) => {
     const again = shrinkStory(story, story.breaks?.[0] ?? '', { attemptsMax: 2_000 });
     expect(outcomeOf(given(again).story)).toEqual(outcomeOf(story));
   });

@@ -9,7 +9,7 @@ import {
   readService,
   serviceConformityOf,
 } from '../../../tools/captures/service/recordedService.ts';
-import { isQuick, quickly, slowCase } from '../../support/amount.ts';
+import { isFull, oneIn, slowCase } from '../../support/amount.ts';
 
 const textOf = (name: string): string =>
   gunzipSync(readFileSync(join(import.meta.dirname, `${name}.ndjson.gz`))).toString();
@@ -28,18 +28,18 @@ const sequenceWith = (pattern: RegExp): string => sequences.find((text) => patte
 const [standalone = '', , leaderChange = ''] = textOf('sessions').split('\n');
 
 it.each([
-  ['tree', isQuick ? 126 : 1_720],
+  ['tree', isFull ? 1_720 : 126],
   ['paths', 174],
-  ['sessions', isQuick ? 35 : 76],
+  ['sessions', isFull ? 76 : 35],
 ])('the recording %s agrees in %d steps', (name, count) => {
-  const conformities = quickly(12, read(textOf(name))).map(serviceConformityOf);
+  const conformities = oneIn(12, read(textOf(name))).map(serviceConformityOf);
   expect(conformities.filter(({ differences }) => differences.length > 0)).toEqual([]);
   expect(conformities.reduce((sum, { steps }) => sum + steps, 0)).toBe(count);
 });
 
 describe('a recording in which one thing is changed', () => {
   it.each(
-    quickly(3, [
+    oneIn(3, [
       ['an error', /"err": "NODEEXISTS"/, '"err": "OK"', '.err'],
       ['a zxid', /"zxid": 9\b/, '"zxid": 8', '.zxid'],
       ['a stat', /"pzxid": 6\b/, '"pzxid": 5', '.pzxid'],
@@ -57,7 +57,7 @@ describe('a recording in which one thing is changed', () => {
   });
 
   it.each(
-    quickly(3, [
+    oneIn(3, [
       [
         'a session that ended a quarter of a tick too early',
         '"gone": 5.2855',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { reportOf } from '../../../../apps/diagnose/logs/report.ts';
-import { isFull, isQuick, quickly } from '../../../support/amount.ts';
+import { isFull, oneIn } from '../../../support/amount.ts';
 import { namesIn, textOf } from './corpus.ts';
 import { type Logs, logsOf, timelineFrom } from './reading.ts';
 import { anyRemainder, remainderOf, type Truth, untruthsIn } from './untruths.ts';
@@ -81,7 +81,7 @@ it('each recording has a headline here', () => {
   expect(namesIn('broken').sort()).toEqual(Object.keys(headlines).sort());
 });
 
-it.each(quickly(2, Object.entries(headlines)))('%s', (name, headline) => {
+it.each(oneIn(2, Object.entries(headlines)))('%s', (name, headline) => {
   const [truth, logs] = [truthIn('broken', name), logsOf(name, 'broken')];
   const timeline = timelineFrom(logs);
   const { verdict, exits, answer, advice } = reportOf(timeline);
@@ -105,7 +105,7 @@ describe.each([
       fc.property(anyCase, ([name, left]: [string, () => Logs]) => {
         expect(untruthsIn(left(), logsOf(name, folder), truthIn(folder, name))).toEqual([]);
       }),
-      { numRuns: isFull ? 4_000 : isQuick ? 15 : 150 },
+      { numRuns: isFull ? 4_000 : 15 },
     );
   });
 });
@@ -114,7 +114,7 @@ it('nor with the cuts that once made it wrong', () => {
   const lines = readFileSync(new URL('cuts.ndjson', import.meta.url), 'utf8')
     .trim()
     .split('\n');
-  for (const line of quickly(5, lines)) {
+  for (const line of oneIn(5, lines)) {
     const [folder, name, cuts] = JSON.parse(line) as [string, string, []];
     const logs = logsOf(name, folder);
     expect(untruthsIn(remainderOf(logs, cuts), logs, truthIn(folder, name)), line).toEqual([]);

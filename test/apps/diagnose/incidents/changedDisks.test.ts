@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { releases } from '../../../../model/index.ts';
 import { zablab } from '../../../cli/terminal.ts';
-import { isFull, isQuick } from '../../../support/amount.ts';
+import { isFull } from '../../../support/amount.ts';
 import { namesIn, unpacked } from './corpus.ts';
 import { applyDamage, damage, databasesOf } from './diskChanges.ts';
 import { log, records, snapshot } from './madeDisks.ts';
@@ -90,7 +90,7 @@ it('changed directories get an answer, or one line and exit 2', async () => {
       expect(code === 0 ? out : '').not.toMatch(/NOT start|not certain|^damage|^not read/m);
       expect(out + err).not.toMatch(/[^\P{Cc}\n]|NaN|undefined/u);
     }),
-    { numRuns: isFull ? 1_000 : isQuick ? 12 : 60 },
+    { numRuns: isFull ? 1_000 : 12 },
   );
   expect([...codes]).toEqual(expect.arrayContaining([1, 2]));
 }, 900_000);

@@ -17,7 +17,7 @@ import {
   snapshot,
   zxid,
 } from './madeDisks.ts';
-import { isQuick, quickly, slowCase } from '../../../support/amount.ts';
+import { isFull, oneIn, slowCase } from '../../../support/amount.ts';
 
 const next = (...all: readonly Buffer[]): Files => ({ 'log.10000000b': log(all) });
 const eleventh = (options: Parameters<typeof record>[1]): Files => next(record(zxid(1, 11), options));
@@ -117,7 +117,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, number |
   ['a myid with a blank', { '../myid': '1 \n' }, { '3.8.0': null }],
 ];
 
-it.each(quickly(3, cases, 2))('%s', async (_, files, byRelease) => {
+it.each(oneIn(3, cases, 2))('%s', async (_, files, byRelease) => {
   const directory = ensemble(files);
   for (const [release, last] of Object.entries(byRelease)) {
     const { servers, text, code } = await diagnosed(directory, '.', '--release', release);
@@ -176,7 +176,7 @@ describe('the answer', () => {
   const empty: Files = { ...noFiles, currentEpoch: null, acceptedEpoch: null };
 
   it.each(
-    quickly<readonly [RegExp, string, number, readonly Files[]]>(
+    oneIn<readonly [RegExp, string, number, readonly Files[]]>(
       3,
       [
         [/^Any start order is safe/, 'healthy', 0, [{ 'acceptedEpoch.tmp': '1', '.DS_Store': '' }]],
@@ -283,7 +283,7 @@ describe('a server that has accepted a later epoch', () => {
 
 describe('remedies', () => {
   it.each(
-    quickly<readonly [Files, RegExp, string, number]>(3, [
+    oneIn<readonly [Files, RegExp, string, number]>(3, [
       [{ currentEpoch: '2' }, /below currentEpoch/, 'acceptedEpoch', 2],
       [{ currentEpoch: '0' }, /below the epoch of its last zxid/, 'currentEpoch', 1],
       [{ currentEpoch: '1 \n' }, /white space beside the number/, 'currentEpoch', 1],
@@ -337,7 +337,7 @@ describe('oversize and odd input', () => {
   });
 
   it.each(
-    quickly(
+    oneIn(
       2,
       [
         ['', /does not begin like a snapshot/],
@@ -367,7 +367,7 @@ describe('oversize and odd input', () => {
   });
 
   it('thousands of gaps make a few lines', async () => {
-    const count = isQuick ? 2_000 : 20_000;
+    const count = isFull ? 20_000 : 2_000;
     const gaps = (first: number): Files => next(...records(zxid(1, first), count, 2));
     const { out } = await zablab(['diagnose', '.', '--release', '3.8.0'], {
       directory: ensemble(gaps(12), gaps(13)),

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readStory, resolveScenario, runScenario } from '../../../../api/index.ts';
 import { namesIn, truthOf } from './corpus.ts';
-import { quickly } from '../../../support/amount.ts';
+import { oneIn } from '../../../support/amount.ts';
 
 /** The real outage counts from the first answer of a starting JVM, 2.5 s before its first election; the model's counts from that election. */
 const STARTING_S: Readonly<Record<string, number>> = { 'names-unresolved': 2.5 };
@@ -12,7 +12,7 @@ it('are sixteen', () => {
   expect(namesIn('incidents')).toHaveLength(16);
 });
 
-it.each(quickly(4, namesIn('incidents'), 1))('%s', (name) => {
+it.each(oneIn(4, namesIn('incidents'), 1))('%s', (name) => {
   const { scenario } = readStory(readFileSync(new URL(`stories/${name}.yaml`, import.meta.url), 'utf8'));
   const truth = truthOf(name);
   const { elections, outages, endedAtUs } = runScenario(resolveScenario(scenario));

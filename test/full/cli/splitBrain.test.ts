@@ -1,6 +1,7 @@
 /** The answer of `fuzz --profile split-brain`, and the runs that it offers to open. */
 import { readdirSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
+import { subjectOf } from '../../../cli/search/subjects.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const SEARCH = ['fuzz', '--profile', 'split-brain', '--workers', '1'];
@@ -55,10 +56,11 @@ it('counts the same in a report of shards, also if runs were done twice', async 
 });
 
 it('reports the failure of a variation, and then does not say that there was no split brain', async () => {
-  const { type } = inFolder();
-  const search = [...SEARCH, '--set', 'variants=ZOOKEEPER-1412'];
-  const [, run = ''] = /violated in runs? (\d+)/.exec((await type(...search, ...RUNS)).out) ?? [];
-  const { code, out } = await type(...search, '--only', run);
+  const setting = 'variants=ZOOKEEPER-1412';
+  const subject = await subjectOf({ profile: 'split-brain', settings: [setting] });
+  let run = 0;
+  while (run < 200 && (await subject.play(subject.draw(`1/${run}`))).failure === null) run++;
+  const { code, out } = await inFolder().type(...SEARCH, '--set', setting, '--only', String(run));
   expect(code).toBe(1);
   expect(out).toMatch(/Split brain was not ruled out[^]*answers are current[^]*\/overlap/);
   expect(out).not.toContain('No split brain');

@@ -2,13 +2,13 @@
 import { caught, throws } from '../../../sim/data/thrown.ts';
 import { targetsIn } from '../../../sim/faults/targets.ts';
 import { AssertionError, type ProcessId } from '../../../sim/index.ts';
-import type { AnyWorld } from '../../../sim/kernel/anyWorld.ts';
 import type { AuthoredInput } from '../../story/authored/authoredInput.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { InputFaults } from '../../story/inputs/inputFaults.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { beginRun } from '../run.ts';
+import { kernelOf } from '../waiting/obstacles.ts';
 
 /** By the name of a role, such as `leader/1.1`. */
 type Meanings = ReadonlyMap<string, readonly ProcessId[]>;
@@ -57,7 +57,7 @@ function meaningsUntil(story: Scenario, untilUs: number): Meanings {
   // The replay reports an assertion that fails.
   caught(AssertionError, () => {
     while (run.step(untilUs))
-      for (const [name, [ids]] of Object.entries((run.world as unknown as AnyWorld).hits.byName))
+      for (const [name, [ids]] of Object.entries(kernelOf(run.world).hits.byName))
         if (ids !== undefined && !meanings.has(sharedName(name))) meanings.set(sharedName(name), ids);
   });
   return meanings;

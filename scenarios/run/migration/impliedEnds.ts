@@ -36,6 +36,8 @@ export class ImpliedEnds {
   readonly steps: AuthoredStep[] = [];
   /** Those that must come before the other ends of their instant. The story has to be played again with them. */
   readonly early: AuthoredStep[] = [];
+  /** The written steps whose flaps a newer cut has replaced while they waited. The effect of that cut was theirs, too. */
+  readonly takenOver = new Set<number | undefined>();
   /** The entries that the old rules have ended. Each entry has a `Thing` of its own, which its copies keep. */
   private readonly ended = new Set<Thing>();
   /** Servers that the end of a kill or a power failure has left down. */
@@ -70,6 +72,9 @@ export class ImpliedEnds {
     if (fault.kind === 'start' && overlap?.isEnd === true) this.leftDown.add(Number(fault.process));
     if (fault.kind === 'start' || fault.kind === 'kill' || fault.kind === 'powerOff') return;
     const effects = effectsOf(world, fault);
+    for (const { entry } of this.flaps)
+      if (effects.some(({ on, value }) => value !== null && equalValues(on, entry.on)))
+        this.takenOver.add(originOf(this.sources.get(entry.by.asked))?.index);
     this.flaps = this.flaps.filter(({ entry }) => !effects.some(({ on }) => equalValues(on, entry.on)));
     // The end of a hang that names no thread spared a thread whose first hang named it.
     const first = [overlap?.ended ?? [], overlap?.lasting ?? []]

@@ -93,7 +93,8 @@ function withOldRules(story: Scenario, keeps: Kept): Scenario {
   // A fault that was begun again may have its effect only then.
   const again = new Set(added.flatMap((step) => originOf(step)?.index ?? []));
   const whole = withIdleCopies({ ...latest, steps: [...optional(latest.steps, again), ...added] });
-  const shown = idle.filter((step) => !again.has(originOf(step)?.index ?? -1));
+  const excused = new Set([...again, ...counted]);
+  const shown = idle.filter((step) => !excused.has(originOf(step)?.index));
   return withEndOf(story, { ...whole, steps: [...optional(whole.steps, counted), ...shown] });
 }
 
@@ -109,7 +110,8 @@ function rewritten(story: Scenario): OldEffects & { latest: Scenario; added: rea
   if (next !== null) return rewritten(next);
   if (isShared && !equalValues(firings, played(story, resolved, zab).firings))
     return rewritten(withFirings(story, resolved, run, firings));
-  return { latest: story, added: ends.steps, ...effects() };
+  const { idle, counted } = effects();
+  return { latest: story, added: ends.steps, idle, counted: new Set([...counted, ...ends.takenOver]) };
 }
 
 function played(story: Scenario, resolved: ResolvedScenario, protocol: typeof countingLate) {

@@ -78,17 +78,21 @@ function ofTheRest(story: Scenario, resolved: ResolvedScenario): Rewrite {
   let hit = NO_HITS.faults;
   return (run) => {
     const world = kernelOf(run.world);
-    const row = run.world.seen.find(({ kind }) => kind === 'fault');
-    const asked = row && plannedFaults.get(row.data as object);
+    const fault = run.world.seen.find(({ kind }) => kind === 'fault')?.data as Fault | undefined;
+    if (!fault || isEnd(fault) || hindranceOf(fault) === 'nothing') return null;
+    // What a trigger or a recorded input has caused has no step here.
+    const asked = plannedFaults.get(fault);
     const step = asked && sources.get(asked);
-    if (!step || isEnd(asked) || hindranceOf(asked) === 'nothing') return null;
+    if (!step || !isRest(actionIn(asWritten(step))[verbOf(step)])) {
+      hit = world.hits.faults;
+      return null;
+    }
     const verb = verbOf(step);
-    if (!isRest(actionIn(asWritten(step))[verb])) hit = world.hits.faults;
     if (!isRest(actionIn(step)[verb]) || hit === world.hits.faults) return null;
     const before = kernelOf(run.fork().world);
     before.hits = { ...NO_HITS, faults: hit };
-    const servers = resolveTargets(before, asked, undefined).flatMap((fault) =>
-      'process' in fault ? fault.process : [],
+    const servers = resolveTargets(before, asked, undefined).flatMap((found) =>
+      'process' in found ? found.process : [],
     );
     return servers.length > 0 && servers.every((id) => typeof id === 'number')
       ? replaced(story, story.steps.indexOf(step), changed(step, { [verb]: servers }))

@@ -1,7 +1,7 @@
 /** Files may have older names of events, properties and bugs. Their readers give the rest of zablab only the current ones. */
 import { expect, it } from 'vitest';
 import { readStory, resolveScenario } from '../../api/index.ts';
-import { bugNames, propertyCatalogue } from '../../model/index.ts';
+import { propertyCatalogue, variantNames } from '../../model/index.ts';
 import { oldNames, withCurrentNames } from '../../scenarios/story/oldNames.ts';
 import { eventKinds } from '../../scenarios/story/words/events.ts';
 
@@ -54,7 +54,7 @@ it('results count under the current names, and their sentences have current ids'
 it.each([
   ['events', eventKinds],
   ['properties', Object.keys(propertyCatalogue)],
-  ['bugs', bugNames],
+  ['bugs', variantNames],
 ] as const)('each old name of the %s leads to a current one, and is not in use itself', (kind, names) => {
   const known: readonly string[] = names;
   expect([...oldNames[kind].values()].filter((name) => !known.includes(name))).toEqual([]);

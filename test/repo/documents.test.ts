@@ -11,7 +11,7 @@ import { moments } from '../../scenarios/story/words/vocabulary.ts';
 import { parse } from 'yaml';
 import { slowCase } from '../support/amount.ts';
 
-const described = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'cli'];
+const described = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'cli', 'viz', 'test'];
 const documents = [
   ...described.map((top) => `${top}/README.md`),
   'README.md',

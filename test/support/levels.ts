@@ -34,6 +34,7 @@ export const NIGHTLY = [
   'apps/conform/real/corrections',
   'apps/conform/real/ownAddress',
   'apps/conform/real/random',
+  'apps/conform/real/readme',
   'apps/conform/real/reports',
   'apps/conform/real/stories',
   'load',

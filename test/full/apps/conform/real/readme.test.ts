@@ -18,7 +18,6 @@ it('the stories of the README and the tutorial split ZooKeeper 3.8.0', async () 
   const names = oneIn(3, ['readme.yaml', 'tutorial.yaml', 'move-splits']);
   const { stories } = await played(names, folder.path);
   const harmed: unknown = ['agrees', expect.arrayContaining(['split-brain', 'lost-write'])];
-  expect(stories.map(({ answer, harms }) => [answer, harms.map(({ name }) => name)])).toEqual(
-    names.map(() => harmed),
-  );
+  const found = stories.map(({ answer, harms }) => [answer, harms.map(({ name }) => name)]);
+  expect(found, stories.map(({ text }) => text).join('\n')).toEqual(names.map(() => harmed));
 }, 600_000);

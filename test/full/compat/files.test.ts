@@ -7,7 +7,14 @@ import { currentName } from '../../../scenarios/story/oldNames.ts';
 import { type Outcome, outcomeOf, wordsOf } from '../../../tools/generate/pins/outcome.ts';
 import { readAddress } from '../../../viz/state/address.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
-import { answerOf, builtProgram, folderWith, repository, zablabProcess } from '../../cli/host.ts';
+import {
+  type Answer,
+  answerOf,
+  builtProgram,
+  folderWith,
+  repository,
+  zablabProcess,
+} from '../../cli/host.ts';
 import { commits, storedFiles, storedFolder, verdictsOf } from '../../compat/golden.ts';
 import { captures as compareCaptures } from '../../tools/captures/terminal.ts';
 
@@ -19,6 +26,11 @@ const withCurrentNames = ({ corrected: _reason, ...recorded }: Outcome): Outcome
   violations: recorded.violations.map((name) => currentName('properties', name)).toSorted(),
 });
 
+/** By a command line and the bytes of the files that it names. Many files are the same in several releases, and are opened once. */
+const answers = new Map<string, Promise<Answer>>();
+
+const namesIn = (line: string): readonly string[] => line.split(/[ "]/);
+
 describe.each(commits)('of %s', (commit) => {
   const { commands, captures = {}, links } = verdictsOf(commit);
   const folder = folderWith({});
@@ -28,12 +40,17 @@ describe.each(commits)('of %s', (commit) => {
     answerOf(await builtProgram(), [...words, '--json'], { directory: folder.path, env });
 
   it('a case opens each file', () => {
-    const named = [...Object.keys(commands), ...Object.keys(captures)].flatMap((line) => line.split(/[ "]/));
+    const named = [...Object.keys(commands), ...Object.keys(captures)].flatMap(namesIn);
     expect(storedFiles(commit).filter((file) => !named.includes(file))).toEqual([]);
   });
 
   it.each(Object.entries(commands))('%s', async (line, recorded) => {
-    const { code, out, err } = await type(wordsOf(line));
+    const files = storedFiles(commit).filter((file) => namesIn(line).includes(file));
+    const bytes = files.map((file) => readFileSync(join(storedFolder(commit), file), 'latin1'));
+    const key = JSON.stringify([line, bytes]);
+    const answer = answers.get(key) ?? type(wordsOf(line));
+    answers.set(key, answer);
+    const { code, out, err } = await answer;
     expect(code, err).toBe(recorded.code);
     expect(outcomeOf(code, out)).toMatchObject(withCurrentNames(recorded));
   });

@@ -115,11 +115,13 @@ export function checkCapsule(value: unknown, mayLack: readonly string[] = []): C
     run: run === undefined ? run : comparable(run as RunDescription, resolved),
     decisions: readDecisions(document['decisions'] as readonly string[] | undefined, resolved),
   };
-  if (!hasOtherSteps) return checked;
+  if (!hasOtherSteps) return (document === value ? null : recordedAgain(checked)) ?? checked;
   // A repeated step may have become two.
   const { kept } = checked;
   const added = story.steps.findIndex((step, index) => (originOf(step)?.index ?? index) >= (kept ?? 0));
-  return recordedAgain(kept !== undefined && added > kept ? { ...checked, kept: added } : checked);
+  const moved = kept !== undefined && added > kept ? { ...checked, kept: added } : checked;
+  // The faults have other places in the plan, so only the decisions can be replayed.
+  return recordedAgain(moved) ?? { ...moved, faults: [] };
 }
 
 /** Earlier releases described a run with the format of its story in these two fields. */

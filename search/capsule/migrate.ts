@@ -1,4 +1,7 @@
-/** A capsule names its faults by their places in the plan, and its failure by its event. The migration of its story can move both. */
+/**
+ * A capsule names its faults by their places in the plan, and its failure by its event. The migration of its story can move both,
+ * and its digest begins with the names in its story.
+ */
 import { equalValues } from '../../sim/data/equalValues.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { capsuleOf, capsuleOfOwn, type Checked } from './capsule.ts';
@@ -7,10 +10,10 @@ import { capsuleOf, capsuleOfOwn, type Checked } from './capsule.ts';
 const MORE_EVENTS = 10_000;
 
 /**
- * @param capsule - Its story has got other steps.
- * @returns It recorded again, if the story still has the recorded run. Otherwise only its decisions can be replayed.
+ * @param capsule - Its story has got other steps or names.
+ * @returns The capsule recorded again; null unless the story still has the recorded run.
  */
-export function recordedAgain(capsule: Checked): Checked {
+export function recordedAgain(capsule: Checked): Checked | null {
   const { story, failure, decisions, resolved } = capsule;
   const eventsMax = capsule.events + MORE_EVENTS;
   const again =
@@ -19,7 +22,7 @@ export function recordedAgain(capsule: Checked): Checked {
     again?.failure.atUs === failure.atUs &&
     (decisions === undefined ||
       equalValues(byMeaning(decisions, failure.atUs), byMeaning(again.decisions, failure.atUs)));
-  if (again === null || !isSameRun) return { ...capsule, faults: [] };
+  if (again === null || !isSameRun) return null;
   const { digest, events, leaves, faults } = again;
   return {
     ...capsule,

@@ -59,7 +59,7 @@ export const waits: readonly Wait[] = [
   },
   {
     what: 'check of an invariant',
-    commands: each(5, () => `check durable.mjs --no-built-in --fuzz ${scaled(200)}`),
+    commands: each(5, () => `check durable.mjs --fuzz ${scaled(200)}`),
     target: 0.7,
   },
   { what: 'the default fuzz', commands: each(3, (round) => `fuzz --seed ${round}${limit}`), target: 1 },

@@ -96,12 +96,12 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   shell: { none: '--record r.ndjson status' },
   check: {
     homework: 'links.txt',
-    story: 'half.yaml --no-built-in | half.yaml --summary s.md',
-    capsule: 'ephemeral.zsim --no-built-in | ephemeral.zsim half.yaml --summary s.md',
-    recording: 'program.ndjson --no-built-in | program.ndjson half.yaml --summary s.md',
-    configuration: 'zoo.cfg --no-built-in | zoo.cfg half.yaml --summary s.md',
-    program: 'slow.mjs --no-built-in | slow.mjs half.yaml --summary s.md',
-    invariant: 'invariant.mjs --no-built-in | invariant.mjs half.yaml --summary s.md',
+    story: 'half.yaml | half.yaml --built-in --summary s.md',
+    capsule: 'ephemeral.zsim | ephemeral.zsim half.yaml --built-in --summary s.md',
+    recording: 'program.ndjson | program.ndjson half.yaml --built-in --summary s.md',
+    configuration: 'zoo.cfg | zoo.cfg half.yaml --built-in --summary s.md',
+    program: 'slow.mjs | slow.mjs half.yaml --built-in --summary s.md',
+    invariant: 'invariant.mjs | invariant.mjs half.yaml --built-in --summary s.md',
   },
   fuzz: {
     // A tab keeps the command in one word.

@@ -61,17 +61,19 @@ export async function selection(
   context: Context,
 ): Promise<Selection> {
   const { shard = WHOLE, fuzz } = valuesOf(checkCommand.options, typed);
+  const {
+    until,
+    noBuiltIn,
+    builtIn: hasBuiltIn = paths.length === 0 && noBuiltIn !== true,
+    ...options
+  } = typed;
   const page = pageAddress(typed.page, context.io.env);
   const all = await filesOf(paths, typed.exclude ?? [], context.io);
   const files = all.filter((file) => 'subject' in file);
-  requireUsed(paths, files, typed);
+  requireUsed(paths, files, { ...options, builtIn: hasBuiltIn });
   if (untilOf(typed.until) !== null && !(await hasProgram(files, context)))
     throw new InputError({ id: 'wrong.onlyOfPrograms', params: { option: '--until' } });
-  const isHomework = files.length > 0 && files.every(({ subject }) => subject === 'homework');
-  const { until, noBuiltIn = isHomework, ...options } = typed;
-  const searched =
-    files.filter(({ subject }) => subject !== 'capsule' && subject !== 'homework').length +
-    (noBuiltIn ? 0 : 1);
+  const searched = files.filter(isChangeable).length + Number(hasBuiltIn);
   // With `--fuzz`, the seed is that of the search.
   const search =
     fuzz === undefined
@@ -81,16 +83,15 @@ export async function selection(
   requireValid(changes);
   faultLimitsOf(typed);
   if (search !== null) limitsOf(fuzz === 'all' ? options : search);
-  else if (paths.length > 0 && searched === (noBuiltIn ? 0 : 1))
-    refuseChanges(changes, files[0]?.shown ?? '');
+  else if (paths.length > 0 && !files.some(isChangeable)) refuseChanges(changes, files[0]?.shown ?? '');
   const setting = { changes, until, search, page, isDetailed: typed.detail === true };
-  const builtIn = noBuiltIn
-    ? []
-    : builtInStories(
+  const builtIn = hasBuiltIn
+    ? builtInStories(
         paths.length === 0 && search === null ? changes : {},
         { page, isOnlyCounted: typed.detail !== true && !isReported(typed, context) },
         context,
-      );
+      )
+    : [];
   // Shards take turns with stories and files, and each does its part of every search.
   const isOwn = (index: number): boolean => index % shard.count === shard.index - 1;
   const candidates = builtIn.filter((_, index) => isOwn(index));
@@ -112,7 +113,7 @@ export async function selection(
       );
     candidates.push(...(await storySearch(file, setting, context)));
   }
-  if (search !== null && fuzz !== 'all' && !noBuiltIn)
+  if (search !== null && fuzz !== 'all' && hasBuiltIn)
     candidates.push(
       searchCandidate(
         fuzzSetting(search),
@@ -125,23 +126,22 @@ export async function selection(
   return { candidates, files: files.map(({ path }) => path), isIdleShard };
 }
 
+/** Capsules and homework are checked as they were recorded. */
+const isChangeable = ({ subject }: CheckedFile): boolean => subject !== 'capsule' && subject !== 'homework';
+
 /** @throws InputError about a path or an option that would change nothing. */
 function requireUsed(
   paths: readonly string[],
   files: readonly CheckedFile[],
-  { fuzz, maxFaults = '1', noBuiltIn }: SelectionOptions,
+  { fuzz, maxFaults = '1', builtIn }: SelectionOptions,
 ): void {
-  if (paths.length === 0 && noBuiltIn === true) throw new InputError(checkMessage('wrong.noPaths'));
+  if (paths.length === 0 && builtIn !== true) throw new InputError(checkMessage('wrong.noPaths'));
   if (paths.length > 0 && files.length === 0)
     throw new InputError(checkMessage('wrong.nothingToCheck', { folder: paths.join(', ') }));
   if (fuzz === 'all' && !files.some(({ subject }) => subject === 'story'))
     throw new InputError(checkMessage('wrong.allOfStories'));
   if (fuzz === 'all' && Number(maxFaults) > 1) throw new InputError(guidedMessage('each.needsOne'));
-  if (
-    fuzz !== undefined &&
-    files.length > 0 &&
-    files.every(({ subject }) => subject === 'homework' || (noBuiltIn === true && subject === 'capsule'))
-  )
+  if (fuzz !== undefined && builtIn !== true && !files.some(isChangeable))
     throw new InputError({
       id: 'wrong.changedRecord',
       params: { option: '--fuzz', path: files[0]?.shown ?? '' },

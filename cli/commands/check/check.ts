@@ -1,5 +1,5 @@
 /**
- * `zablab check`: runs the built-in stories and the stories, client programs, invariants and capsules in its paths, and
+ * `zablab check`: runs the stories, client programs, invariants and capsules in its paths, or the built-in stories, and
  * reports whether each came out as expected.
  */
 import { setImmediate } from 'node:timers/promises';

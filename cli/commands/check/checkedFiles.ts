@@ -1,6 +1,6 @@
 /** Finds what `zablab check` checks in its paths, and notes for every other file why it is left out. */
 import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import {
   BEGINNING_BYTES,
   commandFor,
@@ -42,6 +42,8 @@ export interface CheckedFile extends Listed {
 
 export interface SkippedFile extends Listed {
   readonly why: CliMessage;
+  /** The user has excluded it, or it is checked together with another file. */
+  readonly isAccountedFor?: true;
 }
 
 const { takes } = checkCommand.argument;
@@ -82,7 +84,9 @@ export async function filesOf(
   const excluded = (file: Listed): SkippedFile | null => {
     const matching = exclusions.filter(({ matches }) => matches(file));
     for (const one of matching) one.isUsed = true;
-    return matching[0] === undefined ? null : { ...file, why: checkMessage('skip.excluded', matching[0]) };
+    return matching[0] === undefined
+      ? null
+      : { ...file, why: checkMessage('skip.excluded', matching[0]), isAccountedFor: true };
   };
   const found = words.flatMap((word): readonly (CheckedFile | SkippedFile)[] => {
     const own = { shown: word, path: resolve(io.directory, word), folder: word };
@@ -102,7 +106,16 @@ export async function filesOf(
       .filter((file) => isNamed(file) || !named.has(file.path))
       .map((file) => [file.shown.includes('#') ? file.shown : file.path, file]),
   );
-  return await withoutOtherScripts(byEnsemble([...once.values()]));
+  const all = await withoutOtherScripts(byEnsemble([...once.values()]));
+  const folder = words.find((word) => holdsNothing(resolve(io.directory, word), all));
+  if (folder !== undefined) throw new InputError(checkMessage('wrong.nothingToCheck', { folder }));
+  return all;
+}
+
+/** Whether a folder has only files that zablab does not check. The pass of another path must not hide that. */
+function holdsNothing(path: string, all: readonly (CheckedFile | SkippedFile)[]): boolean {
+  const below = all.filter((file) => file.path.startsWith(join(path, sep)));
+  return below.length > 0 && below.every((file) => !('subject' in file) && file.isAccountedFor !== true);
 }
 
 /** The files of one ensemble get one verdict, under the name of the first. */
@@ -115,7 +128,13 @@ function byEnsemble(files: readonly (CheckedFile | SkippedFile)[]): readonly (Ch
     if (first === undefined) return file;
     if (first === input) return { ...file, open: () => ({ ...first, companions }) };
     const { shown, path, folder } = file;
-    return { shown, path, folder, why: checkMessage('skip.readWith', { file: first.shown }) };
+    return {
+      shown,
+      path,
+      folder,
+      why: checkMessage('skip.readWith', { file: first.shown }),
+      isAccountedFor: true,
+    };
   });
 }
 

@@ -31,15 +31,17 @@ export const checkCommand = {
       "'*.draft.yaml'",
       'skip the files and folders that match (repeatable): fixtures, *.draft.yaml, old/**',
     ),
-    noBuiltIn: flag(
-      'check only your files, not the built-in stories. With --fuzz, also skip the search with generated stories',
+    builtIn: flag(
+      'also check the built-in stories and, with --fuzz, search generated stories (default without a path)',
+      { excludes: ['noBuiltIn'] },
     ),
+    noBuiltIn: flag('check only your files (default with a path)'),
     detail: flag('print a line for each built-in story'),
     until: programLimit,
     fuzz: valued(
       'N|TIME|all',
       '60s',
-      'also search with random faults: one search for each story, one for each program, and one with generated stories. Each search does N runs, or all searches together take TIME. all: search only your stories, and try each single fault in them, as "fuzz --max-faults 1 --runs all" does',
+      'also search with random faults: one search for each story and each program. Each search does N runs, or all searches together take TIME. all: search only your stories, and try each single fault in them, as "fuzz --max-faults 1 --runs all" does',
       { read: budgetOf },
     ),
     faults: { ...faultOptions.faults, needs: 'fuzz' },
@@ -54,7 +56,7 @@ export const checkCommand = {
   },
   examples: {
     'zablab check': 'check the built-in stories',
-    'zablab check stories': 'check the built-in stories and every file in stories/',
+    'zablab check stories': 'check every file in stories/',
     'zablab check stories --fuzz 60s': 'check the files, then search with random faults for 60 s',
     'zablab check stories --junit report.xml': 'check the files, and write a JUnit report',
   },
@@ -78,7 +80,7 @@ export const checkCommand = {
         ['*.zsim', 'capsules: the saved failure must happen again'],
         [
           'homework links',
-          'a text file with the links that students have handed in for homework or exercises: zablab marks each row, and skips the built-in stories',
+          'a text file with the links that students have handed in for homework or exercises: zablab marks each row',
         ],
       ],
     },

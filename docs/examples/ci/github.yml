@@ -19,7 +19,7 @@ jobs:
         with: { node-version: 26, cache: npm }
       - run: npm ci
       - run: >
-          npx --no-install zablab check stories --no-built-in --shard ${{ matrix.part }}/4
+          npx --no-install zablab check stories --shard ${{ matrix.part }}/4
           --fuzz 5m --seed ${{ github.run_id }} --sarif zablab.sarif
       # A private repository needs code scanning for this step. Failures are shown beside the code without it, too.
       - uses: github/codeql-action/upload-sarif@v4

@@ -7,7 +7,7 @@ zookeeper:
   script:
     - npm ci
     - >
-      npx --no-install zablab check stories --no-built-in --shard $CI_NODE_INDEX/$CI_NODE_TOTAL
+      npx --no-install zablab check stories --shard $CI_NODE_INDEX/$CI_NODE_TOTAL
       --fuzz 5m --seed $CI_PIPELINE_ID --junit zablab.xml
   artifacts:
     when: always

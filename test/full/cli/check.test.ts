@@ -74,7 +74,7 @@ describe('zablab check', () => {
   });
 
   it('runs the stories of a folder and its subfolders, sorted by path', async () => {
-    const { out, err } = await zablab(['check', 'good'], here);
+    const { out, err } = await zablab(['check', 'good', '--built-in'], here);
     expect(out).toMatch(new RegExp(`^✓ built-in stories +${stories.length} passed, .*\\n✓ good/a`));
     expect(linesOf(out).map((line) => line.split(/ +/).slice(0, 2))).toEqual([
       ['✓', 'good/a.yml'],
@@ -178,7 +178,7 @@ describe('zablab check', () => {
 /** The built-in stories take seconds, so the JSON document and a JUnit report come from one run. */
 let ofWrong: Promise<Answer> | undefined;
 const checkedWrong = (): Promise<Answer> =>
-  (ofWrong ??= zablab(['check', 'wrong', '--json', '--junit', 'wrong.xml'], here));
+  (ofWrong ??= zablab(['check', 'wrong', '--built-in', '--json', '--junit', 'wrong.xml'], here));
 
 describe('zablab check --json', () => {
   it('prints one JSON document; text goes to standard error', async () => {

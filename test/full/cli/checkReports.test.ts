@@ -3,7 +3,6 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { partOf } from '../../../cli/search/shard.ts';
-import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
 
 const text = '##[error] `a` ::error::b [c](d) {0} <i>e</i> 50%';
@@ -22,8 +21,6 @@ const folder = folderWith({
 const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(folder.path, 'summary.md') };
 const reports = ['--junit', 'r.xml', '--sarif', 'r.sarif', '--summary', 'r.md'];
 const fileOf = (name: string): string => readFileSync(join(folder.path, name), 'utf8');
-/** The first part of this many is one built-in story; the last files come after those. */
-const from = stories.length;
 let answer: Answer;
 
 beforeAll(async () => {
@@ -46,7 +43,7 @@ describe('zablab check of programs and capsules', () => {
         /^✗ \.\/varies\.mjs +seed 1: two runs differ .* unseeded source of randomness, such as crypto$/,
       ),
     ]);
-    expect(answer.out).toMatch(/stories, 3 programs, 1 capsule: \d+ passed, 3 failed, /);
+    expect(answer.out).toMatch(/1 story, 3 programs, 1 capsule: 2 passed, 3 failed, /);
     expect(answer.code).toBe(1);
   });
 });
@@ -99,8 +96,7 @@ describe('options', () => {
 
   it('reports wrong values before anything runs', async () => {
     writeFileSync(join(folder.path, 'none.mjs'), 'export const seeds = [1];\nexport default () => {};\n');
-    const last = `${from + 1}/${from + 1}`;
-    expect(await wrong('none.mjs', '--shard', last)).toMatch(/none\.mjs: "seeds" must be a list of texts/);
+    expect(await wrong('none.mjs')).toMatch(/none\.mjs: "seeds" must be a list of texts/);
     expect(await wrong('--shard', '5/4')).toMatch(/^zablab: --shard: expected a part such as 2\/4/);
     expect(await wrong('--fuzz', '5x')).toMatch(/^zablab: --fuzz: expected a number of runs .* found "5x"/);
     expect(await wrong('--junit', 'a', '--sarif', 'a')).toMatch(/--sarif a: --junit writes the same file/);
@@ -110,7 +106,7 @@ describe('options', () => {
   it('the files of the example pass, and its canary is found', async () => {
     for (const name of readdirSync('docs/examples/stories/stories')) {
       const file = `docs/examples/stories/stories/${name}`;
-      const { code, out } = await zablab(['check', file, '--shard', `${from + 1}/${from + 1}`]);
+      const { code, out } = await zablab(['check', file]);
       expect({ name, code }).toEqual({ name, code: 0 });
       expect(out).toContain(`✓ ${file}`);
     }

@@ -8,7 +8,6 @@ import { FailureFolder } from '../../../cli/search/failureFolder.ts';
 import { widthOf } from '../../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../../model/index.ts';
 import { readCapsule, readStory, replayCapsule } from '../../../api/index.ts';
-import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { capsuleFromLink } from '../../../search/capsule/link.ts';
 import { isFull } from '../../support/amount.ts';
 import { type Answer, folderWith, smallStory, zablab } from '../../cli/terminal.ts';
@@ -260,8 +259,7 @@ describe('a capsule as a story', () => {
   });
 
   it('can be checked: the recorded failure happens again', async () => {
-    const last = stories.length + 1;
-    const { code, out } = await type(['check', capsule(), '--shard', `${last}/${last}`]);
+    const { code, out } = await type(['check', capsule()]);
     expect(code).toBe(0);
     expect(out).toMatch(/^✓ \S+\.zsim +violated again at .*: the property "quorum behind a decision"$/m);
   });

@@ -117,7 +117,7 @@ describe('a story', () => {
       join(folder.path, 'all/known.yaml'),
       readFileSync('scenarios/stories/inventedBugs/ack-before-sync.yaml'),
     );
-    const { code, out } = await zablab('check all --fuzz 2 --workers 1 --json');
+    const { code, out } = await zablab('check all --built-in --fuzz 2 --workers 1 --json');
     const { storySearches, search } = JSON.parse(out) as Record<string, unknown>;
     expect(code).toBe(1);
     expect(storySearches).toMatchObject([

@@ -28,7 +28,7 @@ const files = {
 };
 
 const BUG = { bug: 'ack-before-sync', runs: '1' };
-const CHECK = { fuzz: '20', noBuiltIn: true, workers: '1' };
+const CHECK = { fuzz: '20', workers: '1' };
 type Typed = Readonly<Record<string, string | boolean | undefined>>;
 
 const subjects: readonly (readonly [words: readonly string[], usual: Typed])[] = [
@@ -65,8 +65,10 @@ const trials: Readonly<Record<string, Typed>> = {
   client: { client: '1' },
   under: { under: '/' },
   do: { do: 'on create: loseReply', faults: undefined, under: undefined },
-  // `exec` is a subject above. `queue` needs Redis, and the others are there to hide failures.
-  ...Object.fromEntries(['exec', 'queue', 'tolerate', 'accept', 'exclude'].map((key) => [key, {}])),
+  // `exec` is a subject above. `queue` needs Redis, `builtIn` adds other subjects, and the others are there to hide failures.
+  ...Object.fromEntries(
+    ['exec', 'queue', 'builtIn', 'tolerate', 'accept', 'exclude'].map((key) => [key, {}]),
+  ),
 };
 
 interface Document {

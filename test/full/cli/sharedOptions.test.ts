@@ -5,7 +5,6 @@ import { afterAll, expect, it } from 'vitest';
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { fuzzSetting } from '../../../cli/search/fuzzOptions.ts';
 import type { FuzzOptions } from '../../../api/index.ts';
-import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { drawStory } from '../../../search/fuzz/drawStory.ts';
 import { drawSwarm } from '../../../search/fuzz/swarm.ts';
 import { folderWith, smallStory } from '../../cli/terminal.ts';
@@ -48,8 +47,8 @@ it.each([
 it.each([
   ['view good.yaml', /&servers=4&release=3.5.9&seed=x&tickTime=700/],
   ['diff good.yaml', /"good --servers 4 --release 3.5.9 --set tickTime=700","seed":"x".*"equal":false/],
-  ['check unmet.yaml --shard LAST', /found: 4 leads.*"seed":"x"/],
-  ['check fails.mjs --shard LAST', new RegExp(`run fails.mjs ${ALL}`.replaceAll(' ', '","'))],
+  ['check unmet.yaml', /found: 4 leads.*"seed":"x"/],
+  ['check fails.mjs', new RegExp(`run fails.mjs ${ALL}`.replaceAll(' ', '","'))],
   ['run fails.mjs --fuzz 1', /run fails.mjs --servers 4 --release 3.5.9 --set tickTime=700 --seed x\/1/],
   ['explain half.yaml', /"seed":"x".*2 of 4/],
   ['diagnose half.yaml', /"seed":"x".*"violated"/],
@@ -57,10 +56,7 @@ it.each([
   ['measure --runs 1', /"change":"tickTime=700"/],
   ['fuzz --runs 1', /"release":"3.5.9".*"settings":\["tickTime=700"\],"servers":4,"seed":"x"/],
 ])('%s prints the changed run as JSON', async (line, expected) => {
-  // This shard has the file and no built-in story.
-  const { out, err } = await typed(
-    `${line.replace('LAST', `${stories.length + 1}/${stories.length + 1}`)} ${ALL} --json`,
-  );
+  const { out, err } = await typed(`${line} ${ALL} --json`);
   expect(out, err).not.toBe('');
   expect(JSON.stringify(JSON.parse(out))).toMatch(expected);
 });

@@ -13,7 +13,7 @@ jobs:
         run: |
           git fetch --depth 1 origin "$GITHUB_BASE_REF"
           git show FETCH_HEAD:conf/zoo.cfg > old.cfg
-          npx --no-install zablab check rollout.yaml --no-built-in --fuzz 50 --accept all
+          npx --no-install zablab check rollout.yaml --fuzz 50 --accept all
       - uses: actions/upload-artifact@v7
         if: failure()
         with: { name: failures, path: zablab-failures, if-no-files-found: ignore }

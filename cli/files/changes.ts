@@ -2,6 +2,8 @@
 import { InputError } from '../terminal/errors.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import type { Setting } from '../../scenarios/story/settings.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { applyChanges } from '../../scenarios/story/intervention/applyChanges.ts';
 
 /** Settings with an option of their own. They come before `--set`, whose `start.7=1s` may name a server that `--servers` adds. */
 const OWN_OPTIONS = ['servers', 'release', 'seed', 'until', 'bugs'] as const;
@@ -31,6 +33,10 @@ export function settingsOf(changes: Changes): readonly Setting[] {
   });
   return [...own, ...(changes.set ?? [])];
 }
+
+/** @returns The story to which a search adds its faults. @throws ScenarioError about a change. */
+export const searchedStory = (story: Scenario, changes: Changes): Scenario =>
+  applyChanges(story, settingsOf(changes), changes.do ?? []);
 
 /** @returns The changes as they are typed; empty if there are none. */
 export const wordsOf = (changes: Changes): readonly string[] =>

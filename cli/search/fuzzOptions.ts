@@ -80,6 +80,8 @@ export interface FuzzSetting extends Limits {
   readonly bugs: BugMode;
   readonly variants: readonly string[];
   readonly settings: readonly string[];
+  /** Those of `--do`, as typed. */
+  readonly addedSteps?: readonly string[] | undefined;
   readonly assumed?: Readonly<Record<string, boolean>> | undefined;
   readonly servers: number | null;
   /** The words after `zablab fuzz` that determine the runs, with the seed. */

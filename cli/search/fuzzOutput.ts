@@ -1,4 +1,5 @@
 /** Prints a campaign: its options and its summary. */
+import { isPlainStory } from '../../scenarios/story/intervention/firstStarts.ts';
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { say } from '../../api/message.ts';
 import { moment } from '../../scenarios/text/format.ts';
@@ -48,10 +49,12 @@ export function headingLines(
     context.text({ id: 'fuzz.seed', params: setting }),
     isDetailed || !setting.savesThreads ? context.text({ id: 'fuzz.workers', params: setting }) : null,
     ...settings,
+    ...(setting.addedSteps ?? []),
     ...assumedTexts(setting.assumed),
     openBugsText(setting, context),
   ].flatMap((part) => (part === null ? [] : [oneLine(part)]));
-  const expects = story !== null && 'isAdapted' in setting.options && hasExpectations(story);
+  const expects =
+    story !== null && 'isAdapted' in setting.options && !isPlainStory(story) && hasExpectations(story);
   return [
     all.map(unbroken).join(SEPARATOR),
     ...('isAlsoInNewest' in setting.options

@@ -10,6 +10,7 @@ import {
   page,
   programLimit,
   reportOptions,
+  storyOptions,
   workers,
   faultOptions,
 } from '../arguments/sharedOptions.ts';
@@ -78,6 +79,11 @@ export const searchOptions = {
     { read: oneOf(searchNames), inputs: ['model'], isUnlisted: true, determines: 'run' },
   ),
   set: ensembleOptions.set,
+  do: {
+    ...storyOptions.do,
+    text: `${storyOptions.do.text}. Each run has these steps; without a file, they follow the start of the servers. Not for client programs. With --exec, they replace the search, and TIME is optional`,
+    inputs: ['story', 'command'],
+  },
   seed: {
     ...ensembleOptions.seed,
     text: 'seed of the search (default: 1); run K uses the seed S/K',
@@ -156,12 +162,6 @@ export const searchOptions = {
     '30s',
     'with --exec: time limit of one run (default: three times the duration of a run without faults, plus 10 s)',
     { needs: 'exec', read: milliseconds, determines: 'run' },
-  ),
-  do: repeated(
-    '"VERB …"',
-    '"on 2nd create: loseReply"',
-    'with --exec: run with these faults instead of searching (repeatable)',
-    { ...OF_EXEC, excludes: ['runs', 'for', 'faults', 'maxFaults', 'under', 'client'] },
   ),
   workers,
   page: { ...page, ...NOT_OF_EXEC },

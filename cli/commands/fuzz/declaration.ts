@@ -29,6 +29,7 @@ export const fuzzCommand = {
     'zablab fuzz': 'do 1000 runs with all kinds of faults',
     'zablab fuzz zoo.cfg': 'fuzz the ensemble that your zoo.cfg describes',
     'zablab fuzz upgrade.yaml': 'add random faults to your story',
+    'zablab fuzz --do "10s pause leader for 60s"': 'add random faults to this step',
     'zablab fuzz lock.ts': 'fuzz your client program or invariant',
     'zablab fuzz --exec "pytest test_lock.py"': 'test client code in any language',
     'zablab fuzz --find split-brain --bugs as-released': `find a split brain that ZooKeeper ${DEFAULT_RELEASE} allows`,

@@ -18,7 +18,7 @@ import type { Origin } from '../../search/exec/commandRunner.ts';
 import { limitsOf } from '../../search/fuzzOptions.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
-import type { OptionsOf } from '../../arguments/declaration.ts';
+import { optionName, type OptionsOf } from '../../arguments/declaration.ts';
 import type { fuzzCommand } from './declaration.ts';
 import { readAccepted } from './execAccepted.ts';
 import { execMessage } from './execTexts.ts';
@@ -62,6 +62,9 @@ export interface ExecSetting {
   readonly words: readonly string[];
 }
 
+/** The options that shape the search, which the steps of `--do` replace. */
+const OF_SEARCH = ['runs', 'for', 'faults', 'maxFaults', 'under', 'client'] as const;
+
 /** @param word - A story or a zoo.cfg. @throws An input error about the first wrong option. */
 export async function execSetting(
   command: string,
@@ -71,6 +74,8 @@ export async function execSetting(
 ): Promise<ExecSetting> {
   if (command.trim() === '') throw new InputError(execMessage('exec.empty'));
   requireTaken(searchOptions, typed, 'command', (option) => conflict('--exec', option));
+  const ofSearch = OF_SEARCH.find((key) => typed[key] !== undefined);
+  if (typed.do !== undefined && ofSearch !== undefined) throw conflict('--exec --do', optionName(ofSearch));
   const { accept, ...others } = typed;
   // A command does not repeat a run, so it cannot be tried with and without a fix.
   if (accept !== undefined && namesBugs(accept) && !existsSync(resolve(context.io.directory, accept))) {
@@ -89,7 +94,7 @@ export async function execSetting(
     ...(word === undefined ? [] : [word]),
     '--exec',
     command,
-    ...wordsFor('run', searchOptions, { ...typed, faults: undefined, maxFaults: undefined }),
+    ...wordsFor('run', searchOptions, { ...changes, faults: undefined, maxFaults: undefined }),
   ];
   return {
     command,
@@ -117,6 +122,7 @@ export async function execSetting(
       ...ofEnsemble,
       ...wordsFor('run', faultOptions, typed),
       ...wordsFor('search', searchOptions, typed),
+      ...wordsFor('run', searchOptions, { do: typed.do }),
     ],
   };
 }

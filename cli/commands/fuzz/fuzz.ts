@@ -8,6 +8,8 @@ import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import { describeSwarm } from '../../../search/fuzz/describeSwarm.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
+import { conflict, requireTaken } from '../../arguments/values.ts';
+import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
 import { requireNoOtherContent } from '../../files/outputKinds.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { errorOf, Interruption } from '../../search/fuzzTask.ts';
@@ -64,6 +66,13 @@ import { worstLines } from '../../search/worstFaults.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
+/** @returns The story that `run` gives the steps of `--do`; nothing without steps, which searches the model. */
+function storyForSteps(typed: FuzzCommand): string | undefined {
+  if (typed.do === undefined) return undefined;
+  requireTaken(fuzzCommand.options, typed, 'story', (option) => conflict('--do', option));
+  return PLAIN_STORY;
+}
+
 /** @throws An input error about the first wrong option or file, before anything is printed. */
 async function prepare(word: string | undefined, typed: FuzzCommand, context: Context) {
   const { io, language } = context;
@@ -113,7 +122,7 @@ type Search = Awaited<ReturnType<typeof prepare>> & Awaited<ReturnType<typeof op
 export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
   if (typed.exec !== undefined)
     return await (await import('./exec.ts')).fuzzExec(typed.exec, word, typed, context);
-  const prepared = await prepare(word, typed, context);
+  const prepared = await prepare(word ?? storyForSteps(typed), typed, context);
   const { setting } = prepared;
   const reports = new Reports(typed, [], context);
   const opened = await openPool(typed.results, prepared, context);

@@ -4,14 +4,13 @@ import { dirname } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Main } from '../../../clients/program/programRun.ts';
-import { applySettings } from '../../../scenarios/story/settings.ts';
 import type { Language } from '../../../scenarios/text/language.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { tellError } from '../../../scenarios/text/mistakes/tellError.ts';
 import { checkOptions } from '../../../scenarios/run/options.ts';
 import type { Subject } from '../../../search/subject.ts';
 import { InvariantSubject } from '../../../search/subjects/invariants.ts';
-import { settingsOf } from '../../files/changes.ts';
+import { searchedStory } from '../../files/changes.ts';
 import type { Place } from '../../files/files.ts';
 import type { Bundle } from '../../live/programs/bundle.ts';
 import { BUNDLE_NAME, placedIn, placesInBundle } from '../../live/programs/places.ts';
@@ -190,7 +189,7 @@ async function newInvariant({ changes, added }: InvariantRun): Promise<Subject> 
   if (about.kind !== 'invariant' || claim === null)
     throw new InputError({ id: 'wrong.otherCode', params: { path } });
   return overCases(about, (own) => {
-    const story = applySettings(own, settingsOf(changes));
+    const story = searchedStory(own, changes);
     const objections = objectionsToFiles(about, story);
     return new InvariantSubject(story, stated(path, claim, story, supervised).properties, {
       ...added,

@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import type { Failure } from '../../../scenarios/run/failure.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
-import { applySettings } from '../../../scenarios/story/settings.ts';
 import { splitStory } from '../../../clients/program/clientPauses.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { seedOfAllKinds } from '../../../search/programs/drawFaults.ts';
@@ -10,7 +9,7 @@ import { programSubject } from '../../../search/programs/programSubject.ts';
 import { type Exhibit, numberIn, type Outcome, STUCK, type Subject } from '../../../search/subject.ts';
 import { idleSteps } from '../../../search/subjects/idleSteps.ts';
 import { type Added, InvariantSubject } from '../../../search/subjects/invariants.ts';
-import { type Changes, settingsOf } from '../../files/changes.ts';
+import { type Changes, searchedStory } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
 import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';
 import { type PlayRequest, withPlace } from '../../live/programs/playOwn.ts';
@@ -154,7 +153,7 @@ export class OwnCode {
       throw new InputError({ id: 'wrong.together', params: { one, other: 'faults: false' } });
     const drawing = overCases(
       found,
-      (story) => new InvariantSubject(applySettings(story, settingsOf(changes)), [], added),
+      (story) => new InvariantSubject(searchedStory(story, changes), [], added),
     );
     const subject: Subject = {
       ...drawing,

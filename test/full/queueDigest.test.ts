@@ -6,8 +6,9 @@ import { startHere, startRedis, stopAll } from './queueProcesses.ts';
 afterEach(stopAll);
 
 it('a campaign through the queue has the digest and the failures of a local one', async () => {
-  const { path, remove } = folderWith({});
-  onTestFinished(remove);
+  const folder = folderWith({});
+  const { path } = folder;
+  onTestFinished(() => folder.remove());
   const { address } = await startRedis();
   startHere(path, 'worker', '--queue', address, '--workers', '1');
 

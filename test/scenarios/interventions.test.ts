@@ -376,12 +376,7 @@ describe('an error in an intervention names its place and what was expected', ()
   });
 
   it('is about the one that is to blame where the story cannot take it', () => {
-    const story = {
-      zablab: 3,
-      ensemble: { servers: 3, clientExpiry: false },
-      network: { partitions: 'stall' },
-      steps: [{ at: '0s', start: 'all' }],
-    } as const;
+    const story = { zablab: 3, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] } as const;
     const message = (interventions: readonly string[] | readonly AuthoredStep[]): string => {
       try {
         withInterventions(story, interventions);

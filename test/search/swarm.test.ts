@@ -45,12 +45,10 @@ describe('a swarm', () => {
     'of %s has few kinds of disturbances, which differ between runs',
     (profile) => {
       const swarms = swarmsOf(profile, 150);
-      for (const { kinds, disturbances } of swarms) {
-        expect(kinds.length).toBeLessThanOrEqual(6);
-        // The runs that have only faults of disks keep the number that was drawn for other kinds.
-        if (kinds.join() !== 'failDisk,fillDisk,slowDisk')
-          expect(disturbances).toBeGreaterThanOrEqual(kinds.length);
-      }
+      for (const { kinds } of swarms) expect(kinds.length).toBeLessThanOrEqual(6);
+      // The runs that have only faults of disks keep the number that was drawn for other kinds.
+      const mixed = swarms.filter(({ kinds }) => kinds.join() !== 'failDisk,fillDisk,slowDisk');
+      for (const { kinds, disturbances } of mixed) expect(disturbances).toBeGreaterThanOrEqual(kinds.length);
       expect(new Set(swarms.map(({ kinds }) => kinds.toSorted().join())).size).toBeGreaterThan(30);
     },
   );

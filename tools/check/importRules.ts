@@ -184,11 +184,11 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: `^(${portable.join('|')})/` },
     to: { dependencyTypes: ['core'] },
   },
-  // The build reads the built-in stories before anything is compiled.
+  // The build reads the built-in stories before anything is compiled, and a release is recorded with the code of any commit.
   {
     name: 'only scenarios/story/syntax/yaml imports yaml',
     severity: 'error',
-    from: { pathNot: '^(scenarios/story/syntax/yaml/|tools/build/stories\\.mjs$|test/)' },
+    from: { pathNot: '^(scenarios/story/syntax/yaml/|tools/(build/stories|generate/pins/recordRelease)\\.mjs$|test/)' },
     to: { path: '(^|/)node_modules/yaml/' },
   },
   // Client code may use `await`, so nothing that a world can call may reach it: it could not be forked.

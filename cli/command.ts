@@ -3,4 +3,4 @@
 import { enableCompileCache } from 'node:module';
 
 enableCompileCache();
-void import('../main.ts');
+void import('./main.ts');

@@ -9,6 +9,7 @@ export const publishedPatches: Readonly<Record<string, readonly [number, number]
   '3.7': [0, 2],
   '3.8': [0, 8],
   '3.9': [0, 7],
+  '3.10': [0, 0],
 };
 
 /** `3.6.3` must be published. `~3.6.9` takes any number, and `~3.6` the newest modelled release of a line. */

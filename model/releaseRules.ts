@@ -30,6 +30,7 @@ export const releases = [
   '3.9.3',
   '3.9.4',
   '3.9.5',
+  '3.10.0',
 ] as const;
 export type Release = (typeof releases)[number];
 

@@ -4,6 +4,7 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import { ensemblesAmong } from '../../apps/diagnose/configuration/ensembles.ts';
 import { LOST_LEADER } from '../../apps/diagnose/configuration/lostLeader.ts';
 import { type Notice, notice, ofKind, withPlace } from '../../apps/diagnose/configuration/notices.ts';
+import { holdingIn } from '../../apps/diagnose/configuration/releaseNotices.ts';
 import { type ErrorId, surfaceOf } from '../../model/configuration/zooCfg/index.ts';
 import {
   type ReadConfiguration,
@@ -90,7 +91,8 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
   };
   try {
     const release = settingsOf(changes).filter((setting) => keyAndValue(setting)[0] === 'release');
-    const { warnings } = resolveScenario(applySettings({ ...scenario, ensemble: named }, release));
+    const released = applySettings({ ...scenario, ensemble: named }, release);
+    const { warnings } = resolveScenario(released);
     const ignored = [
       ...new Set(
         warnings.flatMap(({ problem }) => (problem.id === 'zooCfg.keyIgnored' ? [problem.params.key] : [])),
@@ -111,7 +113,9 @@ export function configurationStory(files: readonly InputFile[], changes: Changes
       const open =
         wanted === 'judged'
           ? []
-          : notices.filter(({ kind, id }) => kind !== 'note' || /^assumed|^unknown/.test(id));
+          : holdingIn(notices, released.ensemble.release).filter(
+              ({ kind, id }) => kind !== 'note' || /^assumed|^unknown/.test(id),
+            );
       return [
         ...open
           .filter(({ served }) => wanted !== 'all' || served === undefined)

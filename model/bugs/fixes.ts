@@ -69,10 +69,13 @@ export const rulesOfFixes = (names: readonly string[], release: Release): Partia
     ),
   );
 
-/** @returns The first modelled release after this one that has all of these fixes; null: none, so a name is unknown. */
+/** @returns The first modelled release after this one that has all of these fixes; null if there is none, or if this one lacks none of them. */
 export const fixedIn = (names: readonly string[], release: Release): Release | null =>
-  releases
-    .slice(releases.indexOf(release) + 1)
-    .find(
-      (later) => missingIn(later, named(names)).length === 0 && names.every((name) => hasFix(name, later)),
-    ) ?? null;
+  missingIn(release, named(names)).length === 0
+    ? null
+    : (releases
+        .slice(releases.indexOf(release) + 1)
+        .find(
+          (later) =>
+            missingIn(later, named(names)).length === 0 && names.every((name) => hasFix(name, later)),
+        ) ?? null);

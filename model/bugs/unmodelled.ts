@@ -5,7 +5,7 @@
  */
 import type { History } from './record.ts';
 
-/** The releases are lists as in `History`. Without `introduced`, 3.4.5 has the bug. An empty `fixed`: the fix is in no release yet. */
+/** The releases are lists as in `History`. Without `introduced`, 3.4.5 has the bug. */
 type Row = readonly [sentence: string, fixed: string, introduced?: string];
 
 const byJiraNumber = {
@@ -66,7 +66,7 @@ const byJiraNumber = {
   3774: ["A leader's slowly closing socket delays its pings", '3.7.0'],
   4220: ['A server dials the same failed election address twice', '3.5.10 3.6.3 3.7.0', '3.5.0'],
   4537: ['A server can overlook a commit until the next request', '3.6.4 3.7.2 3.8.1 3.9.0', '3.6.0'],
-  4708: ['A reconfiguration can replace a leader whose name was unresolved', '', '3.5.0'],
+  4708: ['A reconfiguration can replace a leader whose name was unresolved', '3.10.0', '3.5.0'],
   4753: ["With SASL, a server can skip the check of a peer's host", '3.7.2 3.8.3 3.9.1', '3.4.10 3.5.4'],
   4787: ['A server with an unusual default charset cannot join', '3.8.5 3.9.4', '3.7.0'],
   4886: ['With SASL, an observer with a low id cannot join', '3.8.5 3.9.4', '3.5.4'],
@@ -85,7 +85,7 @@ export const unmodelledBugs: readonly UnmodelledBug[] = Object.entries<Row>(byJi
     name: `ZOOKEEPER-${number}`,
     number: Number(number) as UnmodelledNumber,
     sentence,
-    ...(fixed !== '' && { fixed: fixed.split(' ') }),
+    fixed: fixed.split(' '),
     ...(introduced === undefined ? { seenIn: '3.4.5' } : { introduced: introduced.split(' ') }),
   }),
 );

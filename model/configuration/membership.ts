@@ -86,11 +86,13 @@ export const asRead = (membership: Membership): Membership => ({
 });
 
 /** @returns `server.4=localhost:2891:3891:observer;localhost:2184`. */
-export function lineText({ id, role, addresses, client }: ServerLine): string {
+export function lineText({ id, role, addresses, client, secureClient }: ServerLine): string {
   const own = addresses.map(
     ({ host, quorumPort, electionPort }) => `${addressText({ host, port: quorumPort })}:${electionPort}`,
   );
-  return `server.${id}=${own.join('|')}:${role}${client === null ? '' : `;${addressText(client)}`}`;
+  const plain = client === null ? '' : addressText(client);
+  const ports = secureClient === undefined ? plain : `${plain};${addressText(secureClient)}`;
+  return `server.${id}=${own.join('|')}:${role}${ports === '' ? '' : `;${ports}`}`;
 }
 
 /** @returns What `/zookeeper/config` contains. */

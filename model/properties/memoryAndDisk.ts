@@ -4,7 +4,7 @@ import { hasDiskFailed, isFailureUnreported } from '../../sim/replay/lastCall.ts
 import { isAnyOn } from '../bugs/variants.ts';
 import { FIRST_VERSION } from '../configuration/configuration.ts';
 import { configFilesOn, keepsFiles } from '../protocol/membership/files.ts';
-import { DEFAULT_RELEASE } from '../release.ts';
+import { isEarlier } from '../bugs/affected.ts';
 import { newestSnapshot, snapshotFile, type StoredRecord } from '../server/database/database.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { isSameRecord } from './chain.ts';
@@ -23,7 +23,7 @@ export function unlikeDisk(
   if (!hasDiskFailed(states, process)) return null;
   const server = asServer(states.stateOf(process));
   if (server === null || server.damage !== null || isAnyOn(server.config)) return null;
-  if (server.release.name !== DEFAULT_RELEASE) return null;
+  if (isEarlier(server.release.name, '3.9.5')) return null;
   const { contents } = states.diskOf(process);
   const checks = [hasEpochs, hasLog, hasSnapshot, hasConfiguration, hasTree];
   const part = ['epoch', 'log', 'snapshot', 'configuration', 'tree'][

@@ -15,6 +15,7 @@ import { unlikeReference } from './effects.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { type QuietTail, quietTail } from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { serviceRulesOf } from '../znodes/requests/serviceRules.ts';
 import { hashesCoverLast, hasTrueHashes } from './treeHashes.ts';
 
 /** A container or a TTL znode of the leader, and since when it has been as it is. */
@@ -156,11 +157,19 @@ function noteCandidates(
 }
 
 /** @returns For how long a znode has been due; negative if it is not. */
-function dueUs({ lifetime, children, creations, mtimeMs }: Znode, clockUs: number): number {
+function dueUs(
+  { lifetime, children, creations, mtimeMs }: Znode,
+  { clockUs, release }: Readonly<Server>,
+): number {
   if (children.size > 0) return -1;
   if (lifetime.type === 'ttl') return clockUs - (mtimeMs + lifetime.ttlMs + 1) * 1_000;
-  return creations > 0 ? Number.POSITIVE_INFINITY : -1;
+  if (creations > 0) return Number.POSITIVE_INFINITY;
+  const deletesUnused = serviceRulesOf(release.name).deletesUnusedContainers === true;
+  return deletesUnused ? clockUs - (mtimeMs + UNUSED_MS + 1) * 1_000 : -1;
 }
+
+/** How long a container without a first child may stay, in a release that deletes it. */
+const UNUSED_MS = 300_000;
 
 /** A leader deletes one znode each 6 ms. */
 const DELETION_US = 6_000;
@@ -172,7 +181,7 @@ function judgeCandidates(
   states: ProcessStates<ZabProcess>,
   quiet: Readonly<QuietTail>,
 ): Finding | null {
-  const { id, role, config, clockUs } = leader;
+  const { id, role, config } = leader;
   if (role.kind !== 'leading' || quiet.calm?.includes(id) !== true || quiet.slow.includes(id)) return null;
   const { txn } = (data as { readonly record: LogRecord }).record;
   const deleted = txn.type === 'service' && txn.body.type === 'deleteContainer' ? txn.body.path : null;
@@ -181,7 +190,7 @@ function judgeCandidates(
   const isSettled = role.proposals.outstanding.length + role.proposals.toBeApplied.length <= 1;
   for (const { path, node, sinceUs } of candidates) {
     const sameUs = atUs - Math.max(sinceUs, quiet.sinceUs);
-    const lateUs = Math.min(sameUs, dueUs(node, clockUs));
+    const lateUs = Math.min(sameUs, dueUs(node, leader));
     const isWrong =
       path === deleted
         ? lateUs < 0 && sameUs > slackUs

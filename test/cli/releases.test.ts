@@ -43,7 +43,8 @@ it.each([
   ['3.7.3', null, '3.7.2'],
   ['3.9.8', null, '3.9.5'],
   ['3.9.05', null, '3.9.5'],
-  ['3.10.0', null, '3.9.5'],
+  ['3.10.0', '3.10.0', '3.10.0'],
+  ['3.10.1', null, '3.10.0'],
   ['4.0', null, '3.9.5'],
   ['3.3.6', null, null],
   ['3.9.5-beta', null, null],
@@ -78,6 +79,17 @@ it.each([
   expect(times((await typed(line)).text, '3.7.1 is simulated as 3.7.2')).toBe(1);
 });
 
+it('3.10.0 runs as itself, and list shows the stories of its bugs', async () => {
+  const { code, text } = await typed('run one-write --release ~3.10');
+  expect([code, text.includes('ZooKeeper 3.10.0'), text.includes('simulated as')]).toEqual([0, true, false]);
+  const listed = await typed('list 3.10.0 --all');
+  expect([
+    listed.code,
+    listed.text.includes('zookeeper-5094'),
+    listed.text.includes('zookeeper-4925'),
+  ]).toEqual([0, true, false]);
+});
+
 it('fuzzCase takes a published release', () => {
   const ran = fuzzCase({ profile: 'elections', release: '3.8.7' }, '1');
   expect(ran.story.ensemble.release).toBe('3.8.6');
@@ -86,7 +98,7 @@ it('fuzzCase takes a published release', () => {
 it('warns once of each release that a server or a step names', () => {
   const { warnings } = resolveScenario({
     zablab: 3,
-    ensemble: { servers: [1, 2, { id: 3, release: '~3.10.0' }], release: '3.9.6' },
+    ensemble: { servers: [1, 2, { id: 3, release: '~3.11.0' }], release: '3.9.6' },
     steps: [
       { at: '0s', start: 'all' },
       { at: '1s', restart: 1, release: '3.9.7' },
@@ -96,7 +108,7 @@ it('warns once of each release that a server or a step names', () => {
   const ofSeptember = ['CVE-2026-59739', 'CVE-2026-79993'];
   expect(warnings.map(({ path, problem }) => [path.join('.'), problem.params])).toMatchObject([
     ['ensemble.release', { own: '3.9.6', has: [], lacks: ofSeptember, isChecked: true }],
-    ['ensemble.servers.2.release', { own: '3.10.0', isChecked: false }],
+    ['ensemble.servers.2.release', { own: '3.11.0', isChecked: false }],
     [
       'steps.1.release',
       { own: '3.9.7', lacks: [...ofSeptember, 'CVE-2026-100235', 'CVE-2026-100302'], isChecked: false },

@@ -23,7 +23,7 @@ import { accountOfNotices, distinct, type Notice, notice, ofKind, withPlace } fr
 import { LOST_LEADER } from './lostLeader.ts';
 import { neededIn, quorumOf } from './quorums.ts';
 import type { ReadConfiguration } from './readConfiguration.ts';
-import { releaseNotices } from './releaseNotices.ts';
+import { holdingIn, releaseNotices } from './releaseNotices.ts';
 import { keyOf, type SourcedLine, valueOf } from './sourced.ts';
 
 /** The lost machine of the common faults is back after a minute. A shorter outage has ended without it. */
@@ -50,7 +50,7 @@ export function judgeConfiguration(
 ): JudgedConfiguration {
   const isListed = (subject: string): boolean => isListedIn(story?.notSimulated, subject);
   const found = distinct([
-    ...ofReading,
+    ...holdingIn(ofReading, story?.ensemble.release),
     ...releaseNotices(sources, story?.ensemble.release),
     ...sources.flatMap(neededNotices),
   ]).filter(({ kind }) => kind !== 'hazard' || faults === 'common');

@@ -24,6 +24,8 @@ export interface Notice extends Texts {
   readonly place: Place | null;
   /** The keys, variables or options that it is about, as `notSimulated` lists them. */
   readonly subjects: readonly string[];
+  /** The first release for which it does not hold, because a default has changed. */
+  readonly until?: string;
   /** Of a note on options of Java that a run leaves out: what they set for an ensemble that serves clients. */
   readonly served?: JavaSettings;
 }

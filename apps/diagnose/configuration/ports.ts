@@ -1,7 +1,16 @@
 /** Ports that one server opens twice. Those of two servers are found by the runs. */
 import { isSameHost, isWildcard } from '../../../model/configuration/zooCfg/address.ts';
 import { type Notice, notice } from './notices.ts';
-import { hostOf, idsIn, lineWith, serverOf, type Settings, type SourcedLine, valueOf } from './sourced.ts';
+import {
+  clientPartsOf,
+  hostOf,
+  idsIn,
+  lineWith,
+  serverOf,
+  type Settings,
+  type SourcedLine,
+  valueOf,
+} from './sourced.ts';
 
 interface Listener {
   readonly key: string;
@@ -22,11 +31,13 @@ function listenersOf({ lines, id }: Settings): readonly Listener[] {
   };
   const listed = (line: SourcedLine): readonly Listener[] => {
     const [, quorum, election] = /^:(\d+):(\d+)/.exec(valueOf(line).slice(hostOf(line).length)) ?? [];
-    const [, address = '', client] = /;\s*(?:(.*):)?(\d+)$/.exec(valueOf(line)) ?? [];
     const host = /^true$/i.test(valueAt('quorumListenOnAllIPs')) ? '' : hostOf(line);
     const key = `server.${id}`;
     return [
-      { key, line, host: address, port: Number(client), purpose: 'clients' },
+      ...clientPartsOf(line).map((part): Listener => {
+        const [, address = '', port] = /^(?:(.*):)?(\d+)$/.exec(part) ?? [];
+        return { key, line, host: address, port: Number(port), purpose: 'clients' };
+      }),
       ...(idsIn(lines).length > 1 ? [quorum, election] : []).map(
         (port): Listener => ({ key, line, host, port: Number(port), purpose: 'servers' }),
       ),
@@ -52,20 +63,22 @@ const isEverywhere = (host: string): boolean => host === '' || isWildcard(host.r
 export const overlap = (one: string, other: string): boolean =>
   isEverywhere(one) || isEverywhere(other) || isSameHost(one, other);
 
-export function portNotices(settings: Settings): readonly Notice[] {
+/** @param isOfImage - The scripts of an image may turn the AdminServer on, which is off by default from 3.10.0 on (ZOOKEEPER-5050). */
+export function portNotices(settings: Settings, isOfImage: boolean): readonly Notice[] {
+  const isAdminOn =
+    isOfImage || /^true$/i.test(valueOf(lineWith(settings.lines, 'admin.enableServer') ?? { text: '' }));
   const all = listenersOf(settings);
   return all.flatMap((one, index) =>
     all.slice(index + 1).flatMap((other) => {
       // The list may repeat the client port, and the parser refuses one port for followers and elections.
       if (one.port !== other.port || one.purpose === other.purpose || !overlap(one.host, other.host))
         return [];
+      const span = one.purpose === 'admin' && !isAdminOn ? { until: '3.10.0' } : {};
       // `QuorumPeer.start` only warns if the AdminServer finds its port taken; a standalone server exits.
       if (one.purpose === 'admin' && other.purpose !== 'servers' && idsIn(settings.lines).length > 1)
-        return notice('risk', one.line, 'adminPort', { port: one.port });
-      return notice('failure', one.line, 'portTwice', {
-        port: one.port,
-        names: [...new Set([one.key, other.key])],
-      });
+        return { ...notice('risk', one.line, 'adminPort', { port: one.port }), ...span };
+      const names = [...new Set([one.key, other.key])];
+      return { ...notice('failure', one.line, 'portTwice', { port: one.port, names }), ...span };
     }),
   );
 }

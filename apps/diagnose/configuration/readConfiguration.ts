@@ -13,6 +13,7 @@ import { isManifest, readManifests } from './containers/manifests.ts';
 import { foldersById, placeOfData, storageNotices } from './containers/storage.ts';
 import { distinct, type Notice, notice, ofKind } from './notices.ts';
 import {
+  clientPartsOf,
   type Beside,
   ConfigurationError,
   hostOf,
@@ -109,7 +110,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
         ...listNotices(whole),
         ...(deployment?.stores === undefined ? copyNotices(each, whole) : []),
         ...storageNotices(whole.map((one) => ({ ...one, name: '', stores: [] }))),
-        ...withWrittenPorts(each, whole).flatMap(portNotices),
+        ...withWrittenPorts(each, whole).flatMap((settings) => portNotices(settings, deployment !== null)),
       ]
     : [];
   const notices = distinct([...ofFiles, ...open, ...ofSettings]);
@@ -298,9 +299,11 @@ function asFileOf(
   const changed = lines.flatMap((line) => {
     const key = keyOf(line);
     if (key === 'peerType' || key === 'clientPortAddress') return [];
-    if (key === 'clientPort' && own.text.includes(';')) {
+    if (key === 'clientPort' && clientPartsOf(own)[0] !== '') {
       // A port that no server has in its line is a mistake, whoever has this file.
-      const owners = servers.filter(({ text }) => /[;:]\s*(\d+)\s*$/.exec(text)?.[1] === valueOf(line));
+      const owners = servers.filter(
+        ({ text }) => /[;:]\s*(\d+)\s*$/.exec(text.split(';', 2).join(';'))?.[1] === valueOf(line),
+      );
       return owners.length === 0 || owners.includes(own) ? line : [];
     }
     if (key === 'clientPort' && sharesHost && /^\d+$/.test(valueOf(line)))

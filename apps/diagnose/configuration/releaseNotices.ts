@@ -1,4 +1,5 @@
 /** What one release refuses in files that another release takes. */
+import { isEarlier } from '../../../model/bugs/affected.ts';
 import { readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../../model/nearestRelease.ts';
 import { rulesOf } from '../../../model/release.ts';
@@ -21,6 +22,12 @@ function valueNotices(lines: readonly SourcedLine[], release: string): readonly 
       : notice('unsimulated', line, 'valueOpen', params);
   });
 }
+
+/** @returns The notices that hold for a release. */
+export const holdingIn = (notices: readonly Notice[], release: NamedRelease | undefined): readonly Notice[] =>
+  notices.flatMap(({ until, ...others }) =>
+    until === undefined || isEarlier(releaseMeant(release), until) ? others : [],
+  );
 
 /** @param sources - The lines of each server. */
 export function releaseNotices(

@@ -10,6 +10,7 @@ import type { Release } from '../../../model/release.ts';
 import { endOnHost } from './containers/storage.ts';
 import { type Notice, notice, ofKind } from './notices.ts';
 import {
+  clientPartsOf,
   hostOf,
   idsIn,
   keyOf,
@@ -40,11 +41,9 @@ interface Read {
 export function noticesOf({ lines, id }: Settings): readonly Notice[] {
   const servers = lines.filter((line) => serverOf(line) !== null);
   const isOn = (key: string): boolean => /^true$/i.test(valueIn(lines, key));
+  const own = servers.filter((line) => id === serverOf(line) || !idsIn(lines).includes(id ?? -1));
   const hasPlainPort =
-    lineWith(lines, 'clientPort') !== undefined ||
-    servers.some(
-      (line) => (id === serverOf(line) || !idsIn(lines).includes(id ?? -1)) && line.text.includes(';'),
-    );
+    lineWith(lines, 'clientPort') !== undefined || own.some((line) => clientPartsOf(line)[0] !== '');
   const outside = [...['sslQuorum', 'quorum.auth.enableSasl'].filter(isOn), 'oraclePath'].flatMap(
     (key) => lineWith(lines, key) ?? [],
   );
@@ -58,10 +57,12 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
     isLoopback(
       keyOf(line) === 'clientPortAddress'
         ? valueOf(line)
-        : (/^server\..*;\s*(.+):\d+$/.exec(line.text)?.[1] ?? 'other'),
+        : (/^server\.[^;]*;\s*([^;]+):\d+(?:;|$)/.exec(line.text)?.[1] ?? 'other'),
     ),
   );
-  const secure = lineWith(lines, 'secureClientPort');
+  const secure = lineWith(lines, 'secureClientPort') ?? own.find((line) => clientPartsOf(line)[1] !== '');
+  // From 3.10.0 on, a secure port gets Netty unless the file names another class.
+  const nettySpan = lineWith(lines, 'serverCnxnFactory') === undefined ? { until: '3.10.0' } : {};
   const misspelt = lines.flatMap((line) => {
     const meant = /[=:]/.test(line.text) ? keyMeantBy(keyOf(line)) : null;
     return meant === null || lineWith(lines, meant) !== undefined ? [] : { line, key: keyOf(line), meant };
@@ -78,7 +79,12 @@ export function noticesOf({ lines, id }: Settings): readonly Notice[] {
       : []),
     ...commented.map((line) => notice('risk', line, 'comment', { key: keyOf(line) })),
     ...(secure !== undefined && !valueIn(lines, 'serverCnxnFactory').includes('Netty')
-      ? [notice('unsimulated', secure, 'secureWithoutNetty', { key: 'secureClientPort' })]
+      ? [
+          {
+            ...notice('unsimulated', secure, 'secureWithoutNetty', { key: 'secureClientPort' }),
+            ...nettySpan,
+          },
+        ]
       : []),
     ...(secure !== undefined && !hasPlainPort
       ? [notice('unsimulated', secure, 'secureOnly', { key: 'secureClientPort' })]

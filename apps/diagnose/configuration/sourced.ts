@@ -70,6 +70,12 @@ const ENTRY = /^\s*([^\s=:#!][^\s=:]*)\s*[=:]?(.*)/;
 export const keyOf = ({ text }: SourcedLine): string => ENTRY.exec(text)?.[1] ?? '';
 export const valueOf = ({ text }: Pick<SourcedLine, 'text'>): string => ENTRY.exec(text)?.[2]?.trim() ?? '';
 
+/** @returns What the line of a server has after its semicolons: the client port and the secure one, each with any host. Empty: none. */
+export function clientPartsOf(line: Pick<SourcedLine, 'text'>): readonly [plain: string, secure: string] {
+  const [, plain = '', secure = ''] = valueOf(line).split(';');
+  return [plain.trim(), secure.trim()];
+}
+
 /** Of several, the last counts. */
 export const lineWith = (lines: readonly SourcedLine[], key: string): SourcedLine | undefined =>
   lines.findLast((line) => keyOf(line) === key);

@@ -1,6 +1,6 @@
 /** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
-import { isSameLine, isSpared, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
+import { isEarlier, isSameLine, isSpared, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
 import { releaseAsked } from '../../../model/nearestRelease.ts';
 import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
@@ -24,7 +24,7 @@ export function releaseRemedy(trials: Trials, { hasBug = false } = {}): ReleaseR
   const release = releaseMeant(story.ensemble.release);
   // A story about an upgrade has releases of its own.
   if (
-    release === DEFAULT_RELEASE ||
+    !isEarlier(release, DEFAULT_RELEASE) ||
     story.steps.some((step) => 'release' in step && step.release !== undefined)
   )
     return null;

@@ -28,6 +28,7 @@ const dates: Readonly<Record<Release, string>> = {
   '3.9.3': '2024-10-17 23:17',
   '3.9.4': '2025-08-19 19:50',
   '3.9.5': '2026-02-11 20:15',
+  '3.10.0': '2026-11-10 16:55',
 };
 
 /** @returns `3.9.5-zablab, built on 2026-02-11 20:15 UTC`. Where the real server has the hash of a commit, this has `zablab`. */

@@ -1,7 +1,7 @@
 /** Finds the stories, verbs and bugs that some words are about, in the texts of both languages. */
 import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
 import type { Story } from '../../../scenarios/story/builtIn/story.ts';
-import { originOf } from '../../../model/bugs/affected.ts';
+import { hasBug, originOf } from '../../../model/bugs/affected.ts';
 import { bugsLeftOutOf } from '../../../model/bugs/differences.ts';
 import { origins } from '../../../model/bugs/histories.ts';
 import { bugNamed } from '../../../model/bugs/lookup.ts';
@@ -223,6 +223,11 @@ function respelt(query: string, known: string): string {
 export function search(query: string): Found {
   const number = jiraNumberIn(query);
   if (number !== undefined) return ofJira(number);
+  // The simulation of such a release has all its known bugs, so their stories are the answer.
+  if (isPublished(query) && leftOutOf(query).length === 0) {
+    const shown = bugStories.filter((story) => hasBug(bugsOf(story)[0] ?? '', query) === true);
+    return { stories: shown, verbs: [], bugs: [], isWeak: false };
+  }
   // The parts of a name such as `loseName` are common words.
   const verbs = interventionVerbs.filter(({ verb }) => verb === query && spaced(verb) !== verb);
   const using = all.filter(({ steps }) => steps.some((step) => verbIn(step) === query));

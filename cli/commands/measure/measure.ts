@@ -22,6 +22,7 @@ import {
 } from '../../../scenarios/run/account/account.ts';
 import { remarkText } from '../../../api/message.ts';
 import { type Notice, ofKind, withPlace } from '../../../apps/diagnose/configuration/notices.ts';
+import { holdingIn } from '../../../apps/diagnose/configuration/releaseNotices.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
@@ -63,8 +64,9 @@ export async function measure(
   const { runs = RUNS, maxRounds: roundsMax = NO_LIMIT } = valuesOf(measureCommand.options, options);
   const limits = (options.max ?? []).map(limitOf);
   const found = storyOfWords(words, options, context);
-  if (options.strict !== true) warnOfNotices(found?.configuration?.notices ?? [], context);
   const { base, ensembles } = ensemblesOf(found?.scenario ?? null, options);
+  if (options.strict !== true)
+    warnOfNotices(holdingIn(found?.configuration?.notices ?? [], base.ensemble.release), context);
   warnOfReleases(
     ensembles.map((one) => storyOf(one.base)),
     undefined,

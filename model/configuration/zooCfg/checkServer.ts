@@ -1,7 +1,7 @@
 /**
  * What one server finds when it looks for itself among the servers.
  *
- * Source: `QuorumPeerConfig.setupClientPort`, `setupPeerType`, `checkValidity`; then `QuorumPeer.start`.
+ * Source: `QuorumPeerConfig.setupClientPort`, `setupSecureClientPort`, `setupPeerType`, `checkValidity`; then `QuorumPeer.start`.
  */
 import type { LearnerType } from '../configuration.ts';
 import { type Address, addressText, isSameHost, isWildcard, WILDCARD } from './address.ts';
@@ -35,7 +35,10 @@ const ID_MAX_WITH_TTL = 254;
 export function checkServer(server: OneServer, findings: Findings): Checked {
   const { members, myid, isQuorum } = server;
   const own = members.servers.find(({ id }) => id === myid.id);
-  const client = checkClient(server, own, findings);
+  const client = checkClient('clientPort', server, own, findings);
+  const secure = checkClient('secureClientPort', server, own, findings);
+  if (client === null && secure === null && !server.read.places.has('clientPort'))
+    findings.warning(BEGINNING, 'zooCfg.noClientPort', {});
   const peerType = checkPeerType(server, own, findings);
   if (isQuorum) {
     checkLimit(server, 'initLimit', findings);
@@ -45,20 +48,19 @@ export function checkServer(server: OneServer, findings: Findings): Checked {
   return { servers: members.servers.map((other) => (other === own ? { ...own, client } : other)), peerType };
 }
 
-/** The client port may stand in `zoo.cfg`, in the server's line, or in both if they agree. */
+/** A client port may stand in `zoo.cfg`, in the server's line, or in both if they agree. */
 function checkClient(
+  key: 'clientPort' | 'secureClientPort',
   { parsed, read }: OneServer,
   own: ServerLine | undefined,
   findings: Findings,
 ): Address | null {
-  const { clientPort, clientPortAddress, secureClientPort } = parsed;
-  const written = clientPort === null ? null : { host: clientPortAddress ?? WILDCARD, port: clientPort };
-  const listed = own?.client ?? null;
-  if (written === null && listed === null && secureClientPort === null && !read.places.has('clientPort'))
-    findings.warning(BEGINNING, 'zooCfg.noClientPort', {});
+  const port = parsed[key];
+  const written = port === null ? null : { host: parsed[`${key}Address`] ?? WILDCARD, port };
+  const listed = (key === 'clientPort' ? own?.client : own?.secureClient) ?? null;
   if (own === undefined || written === null || listed === null) return listed ?? written;
   if (written.port !== listed.port || !(isWildcard(written.host) || isSameHost(written.host, listed.host))) {
-    const at = read.places.get('clientPort')?.valueAt ?? BEGINNING;
+    const at = read.places.get(key)?.valueAt ?? BEGINNING;
     findings.error(at, 'zooCfg.clientAddressDiffers', {
       server: own.id,
       own: addressText(written),

@@ -5,7 +5,7 @@
  */
 import { isPort } from './address.ts';
 import type { Findings, Place } from './problem.ts';
-import type { Located, ReadSettings } from './readSettings.ts';
+import { type Located, type ReadSettings, valuesWithLater } from './readSettings.ts';
 import { type ParserSettings, type SettingKey, settingsOf } from './settings.ts';
 
 export const BEGINNING: Place = { file: 'zooCfg', line: 1, column: 1 };
@@ -22,7 +22,7 @@ export function checkSettings(
   properties: ReadonlyMap<string, Located>,
   findings: Findings,
 ): ParserSettings {
-  const written = settingsOf(read.values);
+  const written = settingsOf(valuesWithLater(read));
   checkSasl(written, read, findings);
   const retained = Math.max(SNAP_RETAIN_COUNT_MIN, written.autopurgeSnapRetainCount);
   if (retained !== written.autopurgeSnapRetainCount) {

@@ -39,6 +39,26 @@ export function parseDecimal(text: string, type: 'int32' | 'int64'): number | nu
   return sign === '-' ? 0 - Number(digits) : Number(digits);
 }
 
+export const HOUR_MS = 3_600_000;
+const UNITS_MS: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1_000,
+  m: 60_000,
+  h: HOUR_MS,
+  d: 24 * HOUR_MS,
+};
+
+/**
+ * @returns The milliseconds of `30m`, or of a number of hours; null where Java throws. They have 32 bits, so 25 days are negative.
+ *
+ * Source: `Time.parseTimeInterval`.
+ */
+export function parseInterval(text: string): number | null {
+  const [, digits = '', unit = 'h'] = /^([+-]?\d+)(ms|MS|[smhdSMHD])?$/.exec(text) ?? [];
+  const number = parseDecimal(digits, 'int32');
+  return number === null ? null : Math.imul(number, UNITS_MS[unit.toLowerCase()] ?? 1);
+}
+
 /** @returns Whether Java reads it as 64 bits in hexadecimal. Source: `Long.parseLong(text, 16)`. */
 export function isHexadecimal(text: string): boolean {
   const [, sign, digits] = /^([+-]?)0*([\da-f]+)$/i.exec(text) ?? [];

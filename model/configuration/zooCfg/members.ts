@@ -6,7 +6,7 @@
 import { isHexadecimal, parseDecimal, split, trim } from './javaText.ts';
 import type { Findings, Place, ZooCfgFile } from './problem.ts';
 import type { Property } from './properties.ts';
-import { LineError, readServerLine, type ServerLine } from './serverLine.ts';
+import { LineError, type LineSyntax, readServerLine, type ServerLine } from './serverLine.ts';
 
 export interface Group {
   readonly group: number;
@@ -42,9 +42,8 @@ export const NO_MEMBERS: Members = {
   places: new Map(),
 };
 
-interface Source {
+interface Source extends LineSyntax {
   readonly file: ZooCfgFile;
-  readonly isMultiAddress: boolean;
   /** With an oracle quorums are majorities, whatever else is said. */
   readonly hasOracle: boolean;
 }
@@ -60,7 +59,7 @@ export function readMembers(list: readonly Property[], source: Source, findings:
     const line = new MemberLine(property, source.file, findings);
     const { key, value } = property;
     if (key.startsWith('server.')) {
-      const server = line.server(source.isMultiAddress);
+      const server = line.server(source);
       if (server === null) continue;
       if (servers.has(server.id)) findings.error(line.keyAt, 'zooCfg.serverTwice', { server: server.id });
       servers.set(server.id, server);
@@ -121,11 +120,11 @@ class MemberLine {
     if (!isHexadecimal(value)) this.findings.error(this.valueAt, 'zooCfg.notANumber', { key, value });
   }
 
-  server(isMultiAddress: boolean): ServerLine | null {
+  server(syntax: LineSyntax): ServerLine | null {
     const id = this.idOfKey();
     if (id === null) return null;
     try {
-      return readServerLine({ id, key: this.key, value: this.value, isMultiAddress });
+      return readServerLine({ ...syntax, id, key: this.key, value: this.value });
     } catch (error) {
       if (!(error instanceof LineError)) throw error;
       this.findings.error(this.valueAt, error.id, error.params);

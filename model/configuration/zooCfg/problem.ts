@@ -25,6 +25,7 @@ export interface ErrorParams {
   /** Source: `QuorumCnxManager`. */
   'zooCfg.cnxTimeoutNotANumber': { readonly value: string };
   'zooCfg.notABoolean': { readonly key: string; readonly value: string };
+  'zooCfg.notAnInterval': { readonly key: string; readonly value: string };
   'zooCfg.portOutOfRange': { readonly key: string; readonly port: number };
   'zooCfg.electionAlg': { readonly value: number };
   'zooCfg.unknownPeerType': { readonly value: string };
@@ -107,12 +108,14 @@ export interface WarningParams {
   'zooCfg.neededServers': { readonly servers: readonly number[] };
   'zooCfg.peerTypeDiffers': { readonly listed: string; readonly written: string };
   'zooCfg.noClientPort': Record<never, never>;
-  'zooCfg.valueReplaced': { readonly key: string; readonly value: string; readonly used: number };
+  'zooCfg.valueReplaced': { readonly key: string; readonly value: string; readonly used: number | false };
 
   // What ZooKeeper does without a word
   'zooCfg.keyOverridden': { readonly key: string; readonly line: number };
   /** ZooKeeper does not read it: a typing mistake, perhaps. */
   'zooCfg.keyUnknown': { readonly key: string };
+  /** The release does not know it yet. */
+  'zooCfg.keyOfLaterRelease': { readonly key: string; readonly since: string };
   /** ZooKeeper reads it by another name. */
   'zooCfg.keyNamedOtherwise': { readonly key: string; readonly name: string };
   /** Read from the options of the Java process only. */

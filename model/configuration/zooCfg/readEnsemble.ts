@@ -149,14 +149,16 @@ function claimsOf({ servers, myid }: ZooCfg): readonly ServerAddress[] {
   const own = servers.find(({ id }) => id === myid);
   if (own === undefined) return [];
   const server = own.id;
-  const { client } = own;
+  const clients = [own.client ?? [], own.secureClient ?? []].flat();
   return own.addresses
     .filter(({ host }) => !isWildcard(host))
     .flatMap(({ host, quorumPort, electionPort }) => [
       { server, host, port: quorumPort },
       { server, host, port: electionPort },
-      ...(client === null
-        ? []
-        : [{ server, host: isWildcard(client.host) ? host : client.host, port: client.port }]),
+      ...clients.map((client) => ({
+        server,
+        host: isWildcard(client.host) ? host : client.host,
+        port: client.port,
+      })),
     ]);
 }

@@ -4,10 +4,12 @@
  *
  * Source: `QuorumPeerConfig.parseProperties`.
  */
-import { parseDecimal, trim } from './javaText.ts';
+import { DEFAULT_RELEASE, type Release } from '../../release.ts';
+import { HOUR_MS, parseDecimal, parseInterval, trim } from './javaText.ts';
 import { isMembershipKey } from './members.ts';
+import { checksPaths, hasOldElections, isStrictFlag, laterReaderOf, takesUnits } from './parserRules.ts';
 import type { Property } from './properties.ts';
-import type { Findings, Place } from './problem.ts';
+import { Findings, type Place } from './problem.ts';
 import { isSettingKey, type SettingKey, settingRows } from './settings.ts';
 
 /** Where the key and the value of a setting are. */
@@ -20,17 +22,22 @@ export interface Located {
 export interface ReadSettings {
   /** Of the keys that are there and whose value is right. */
   readonly values: ReadonlyMap<SettingKey, number | boolean | string>;
-  /** Of all keys that are there, trimmed. */
+  /** Of all keys that are there, trimmed, except those of later releases. */
   readonly places: ReadonlyMap<string, Located>;
   /** What becomes `zookeeper.` + key. */
   readonly properties: ReadonlyMap<string, Located>;
+  /** The keys that only later releases know, whatever their values. */
+  readonly later: ReadonlyMap<SettingKey, Located>;
 }
 
-export function readSettings(list: readonly Property[], findings: Findings): ReadSettings {
+export function readSettings(list: readonly Property[], release: Release, findings: Findings): ReadSettings {
   const values = new Map<SettingKey, number | boolean | string>();
   const places = new Map<string, Located>();
   const properties = new Map<string, Located>();
-  const hasDynamicFile = list.some(({ key }) => key === 'dynamicConfigFile');
+  const later = new Map<SettingKey, Located>();
+  const hasDynamicFile =
+    list.some(({ key }) => key === 'dynamicConfigFile') &&
+    laterReaderOf('dynamicConfigFile', release) === null;
   for (const property of list) {
     const key = trim(property.key);
     const located: Located = {
@@ -38,37 +45,62 @@ export function readSettings(list: readonly Property[], findings: Findings): Rea
       keyAt: { file: 'zooCfg', ...property.keyAt },
       valueAt: { file: 'zooCfg', ...property.valueAt },
     };
+    const since = isSettingKey(key) ? laterReaderOf(key, release) : null;
+    if (isSettingKey(key) && since !== null) {
+      findings.warning(located.keyAt, 'zooCfg.keyOfLaterRelease', { key, since });
+      later.set(key, located);
+      continue;
+    }
     places.set(key, located);
     if (isSettingKey(key)) {
-      const value = readValue(key, located, findings);
+      const value = readValue(key, located, release, findings);
       if (value !== null) values.set(key, value);
     } else if (isMembershipKey(key)) {
       if (hasDynamicFile) findings.error(located.keyAt, 'zooCfg.belongsInDynamicFile', { key });
     } else if (key !== 'version' && !key.startsWith('metricsProvider.')) properties.set(key, located);
   }
-  return { values, places, properties };
+  return { values, places, properties, later };
+}
+
+/** The model itself asks the release of each server before it heeds these, so they begin to count when a story upgrades the server. */
+const KEPT_FOR_UPGRADE: readonly SettingKey[] = [
+  'connectToLearnerMasterLimit',
+  'localSessionsEnabled',
+  'localSessionsUpgradingEnabled',
+  'reconfigEnabled',
+];
+
+/** @returns The values of the release's own keys, and those that wait for an upgrade. */
+export function valuesWithLater({ values, later }: ReadSettings): ReadSettings['values'] {
+  const all = new Map(values);
+  for (const [key, located] of later) {
+    const value = KEPT_FOR_UPGRADE.includes(key)
+      ? readValue(key, located, DEFAULT_RELEASE, new Findings())
+      : null;
+    if (value !== null) all.set(key, value);
+  }
+  return all;
 }
 
 /** @returns null where the value is wrong, which has been said then. */
-function readValue(key: SettingKey, at: Located, findings: Findings): number | boolean | string | null {
+function readValue(
+  key: SettingKey,
+  at: Located,
+  release: Release,
+  findings: Findings,
+): number | boolean | string | null {
   const { value, valueAt } = at;
   const { type } = settingRows[key];
   switch (type) {
     case 'int32':
     case 'int64':
       return readNumber(key, type, at, findings);
-    case 'boolean': {
-      const word = value.toLowerCase();
-      if (word === 'true' || word === 'false') return word === 'true';
-      findings.error(valueAt, 'zooCfg.notABoolean', { key, value });
-      return null;
-    }
-    case 'electionAlg': {
-      const algorithm = readNumber(key, 'int32', at, findings);
-      if (algorithm !== null && algorithm !== 3)
-        findings.error(valueAt, 'zooCfg.electionAlg', { value: algorithm });
-      return algorithm;
-    }
+    case 'hours':
+      return takesUnits(release) ? readHours(key, at, findings) : readNumber(key, 'int32', at, findings);
+    case 'boolean':
+      return readFlag(key, at, release, findings);
+    case 'electionAlg':
+      return readElectionAlgorithm(key, at, release, findings);
     case 'peerType': {
       const word = value.toLowerCase();
       if (word === 'observer' || word === 'participant') return word;
@@ -76,11 +108,47 @@ function readValue(key: SettingKey, at: Located, findings: Findings): number | b
       return null;
     }
     case 'path':
-      warnOfRelativePath(key, value, valueAt, findings);
+      if (checksPaths(release)) warnOfRelativePath(key, value, valueAt, findings);
       return value;
     case 'text':
       return value;
   }
+}
+
+function readHours(key: SettingKey, { value, valueAt }: Located, findings: Findings): number | null {
+  const intervalMs = parseInterval(value);
+  if (intervalMs === null) findings.error(valueAt, 'zooCfg.notAnInterval', { key, value });
+  return intervalMs === null ? null : intervalMs / HOUR_MS;
+}
+
+function readFlag(
+  key: SettingKey,
+  { value, valueAt }: Located,
+  release: Release,
+  findings: Findings,
+): boolean | null {
+  const word = value.toLowerCase();
+  if (word === 'true' || word === 'false') return word === 'true';
+  if (isStrictFlag(key, release)) {
+    findings.error(valueAt, 'zooCfg.notABoolean', { key, value });
+    return null;
+  }
+  findings.warning(valueAt, 'zooCfg.valueReplaced', { key, value, used: false });
+  return false;
+}
+
+function readElectionAlgorithm(
+  key: SettingKey,
+  at: Located,
+  release: Release,
+  findings: Findings,
+): number | null {
+  const value = readNumber(key, 'int32', at, findings);
+  if (value === null || value === 3) return value;
+  if (hasOldElections(release) && value >= 0 && value < 3)
+    findings.error(at.valueAt, 'zooCfg.outsideModel', { key, value, min: 3, max: 3 });
+  else findings.error(at.valueAt, 'zooCfg.electionAlg', { value });
+  return value;
 }
 
 function readNumber(

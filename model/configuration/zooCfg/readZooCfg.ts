@@ -1,12 +1,13 @@
 /**
- * The files of one server, read as ZooKeeper 3.9.5 reads them when it starts.
+ * The files of one server, read as its release of ZooKeeper reads them when it starts.
  *
  * ZooKeeper stops at the first error; here all are reported that are errors whatever becomes of the others. It walks a hash table, so where
  * two lines are wrong it may complain of either; here they come in the order of the text.
  *
  * Source: `QuorumPeerConfig.parse`, `QuorumPeerMain.initializeAndRun`.
  */
-import { rulesOf } from '../../release.ts';
+import { DEFAULT_RELEASE, rulesOf } from '../../release.ts';
+import { serviceRulesOf } from '../../znodes/requests/serviceRules.ts';
 import { trim } from './javaText.ts';
 import { checkMembers } from './checkMembers.ts';
 import { checkServer, type OneServer } from './checkServer.ts';
@@ -53,7 +54,7 @@ function readParts(
   before: Findings,
 ): WithoutMyid {
   const after = new Findings();
-  const read = readSettings(list, before);
+  const read = readSettings(list, files.release ?? DEFAULT_RELEASE, before);
   const properties = withJvm(read.properties, files.jvm ?? {});
   const parsed = checkSettings(read, properties, before);
   warnOfProperties(read, before);
@@ -70,7 +71,7 @@ function readParts(
       isModelled: readerOf(key) === 'model',
     })),
     places: [
-      ...[...read.places]
+      ...[...read.places, ...read.later]
         .filter(([key]) => !isMembershipKey(key))
         .map(([key, { keyAt }]) => ({ key, ...keyAt })),
       ...[...members.places].map(([key, place]) => ({ key, ...place })),
@@ -122,7 +123,7 @@ function readList(text: string, file: ZooCfgFile, findings: Findings): readonly 
 function readAllMembers(
   list: readonly Property[],
   { dynamicConfigFile: path, oraclePath, standaloneEnabled }: ParserSettings,
-  { dynamic, jvm = {}, release }: Omit<ServerFiles, 'myid'>,
+  { dynamic, jvm = {}, release = DEFAULT_RELEASE }: Omit<ServerFiles, 'myid'>,
   findings: Findings,
 ): { readonly members: Members; readonly isRight: boolean } {
   const before = findings.errors.length;
@@ -132,6 +133,7 @@ function readAllMembers(
     file,
     isMultiAddress: jvm['zookeeper.multiAddress.enabled']?.toLowerCase() === 'true',
     hasOracle: oraclePath !== null,
+    takesSecurePort: serviceRulesOf(release).listsSecurePorts === true,
   } as const;
   if (path !== null && dynamic === undefined) {
     findings.error(noServersAt, 'zooCfg.fileMissing', { path });
@@ -140,7 +142,7 @@ function readAllMembers(
   const memberList = path === null ? list : readList(dynamic ?? '', file, findings);
   if (path !== null) refuseOtherKeys(memberList, findings);
   // Before ZOOKEEPER-107 the loop that trims each value read the members, too.
-  const isTrimmed = release !== undefined && !rulesOf(release).knowsReconfig;
+  const isTrimmed = !rulesOf(release).knowsReconfig;
   const lines = isTrimmed ? memberList.map((one) => ({ ...one, value: trim(one.value) })) : memberList;
   const members = readMembers(lines, source, findings);
   if (findings.errors.length === before) checkMembers(members, { standaloneEnabled, noServersAt }, findings);

@@ -1,7 +1,8 @@
 /**
  * `server.N=host:quorumPort:electionPort[:role][;[clientHost:]clientPort]`, several addresses separated by `|`.
+ * From 3.10.0 on, `;[secureHost:]securePort` may follow, and the client port before it may be empty.
  *
- * Source: `QuorumPeer.QuorumServer.initializeWithAddressString` of release 3.9.5, which knows no secure client port here.
+ * Source: `QuorumPeer.QuorumServer.initializeWithAddressString` of the releases 3.9.5 and 3.10.0.
  */
 import type { LearnerType } from '../learnerType.ts';
 import { type Address, isPort, WILDCARD } from './address.ts';
@@ -21,6 +22,7 @@ export interface ServerLine {
   readonly addresses: readonly ServerAddress[];
   /** null: the line has none. */
   readonly client: Address | null;
+  readonly secureClient?: Address;
 }
 
 /** Ends the reading of a line. */
@@ -36,12 +38,16 @@ export class LineError<Id extends ErrorId = ErrorId> extends Error {
   }
 }
 
-interface Line {
+export interface LineSyntax {
+  /** Whether the Java process was started with `-Dzookeeper.multiAddress.enabled=true`. */
+  readonly isMultiAddress: boolean;
+  readonly takesSecurePort: boolean;
+}
+
+interface Line extends LineSyntax {
   readonly id: number;
   readonly key: string;
   readonly value: string;
-  /** Whether the Java process was started with `-Dzookeeper.multiAddress.enabled=true`. */
-  readonly isMultiAddress: boolean;
 }
 
 /** @throws LineError for the first thing that is wrong, in the order in which ZooKeeper looks. */
@@ -50,15 +56,15 @@ export function readServerLine(line: Line): ServerLine {
   const [servers, ...clients] = split(value, ';');
   if (servers === undefined) throw outOfBounds(line);
   const texts = split(servers, '|');
-  const [clientText] = clients;
-  const client = clients.length === 1 && clientText !== undefined ? readClient(line, clientText) : null;
+  const ports = readClientPorts(line, clients);
+  const hasSurplus = clients.length > 1 && !line.takesSecurePort;
   if (!line.isMultiAddress && texts.length > 1)
     throw new LineError('zooCfg.multipleAddressesDisabled', { server: id });
   const addresses: ServerAddress[] = [];
   let role: LearnerType | null = null;
   for (const text of texts) {
     const parts = hostAndPorts(text);
-    if (clients.length > 1 || parts.length < 3 || parts.length > 4) throw wrongForm(line);
+    if (hasSurplus || parts.length < 3 || parts.length > 4) throw wrongForm(line);
     addresses.push(readAddress(line, parts));
     const [, , , roleText] = parts;
     if (roleText === undefined) continue;
@@ -66,7 +72,16 @@ export function readServerLine(line: Line): ServerLine {
     if (role !== null && role !== own) throw new LineError('zooCfg.rolesDiffer', { server: id, role: own });
     role = own;
   }
-  return { id, role: role ?? 'participant', addresses, client };
+  return { id, role: role ?? 'participant', addresses, ...ports };
+}
+
+/** @param parts - What follows each semicolon. */
+function readClientPorts(line: Line, parts: readonly string[]): Pick<ServerLine, 'client' | 'secureClient'> {
+  const [plain = '', secure = ''] = parts;
+  if (!line.takesSecurePort) return { client: parts.length === 1 ? readClient(line, plain) : null };
+  const client = plain === '' ? null : readClient(line, plain);
+  // With a third part, ZooKeeper reads neither that nor the secure port.
+  return parts.length === 2 ? { client, secureClient: readClient(line, secure) } : { client };
 }
 
 function readClient(line: Line, text: string): Address {
@@ -74,8 +89,9 @@ function readClient(line: Line, text: string): Address {
   if (parts.length > 2) throw wrongForm(line);
   const port = parts.at(-1);
   if (port === undefined) throw outOfBounds(line);
-  // The exception names the host of the server, which has not been read yet.
-  return { host: parts.length === 2 ? (parts[0] ?? WILDCARD) : WILDCARD, port: readPort(line, 'null', port) };
+  const host = parts.length === 2 ? (parts[0] ?? WILDCARD) : WILDCARD;
+  // Before 3.10.0 the exception names the host of the server, which has not been read yet.
+  return { host, port: readPort(line, line.takesSecurePort ? host : 'null', port) };
 }
 
 function readAddress(line: Line, [host = '', quorum = '', election = '']: readonly string[]): ServerAddress {

@@ -8,7 +8,7 @@ import type { LearnerType } from '../configuration.ts';
 
 interface SettingRow {
   readonly name: string;
-  readonly type: 'int32' | 'int64' | 'boolean' | 'text' | 'path' | 'peerType' | 'electionAlg';
+  readonly type: 'int32' | 'int64' | 'hours' | 'boolean' | 'text' | 'path' | 'peerType' | 'electionAlg';
   /** null: unset. */
   readonly byDefault: number | boolean | string | null;
   /** Whether this model follows it. */
@@ -60,7 +60,7 @@ export const settingRows = {
   dataLogDir: { name: 'dataLogDir', type: 'path', byDefault: null },
   syncEnabled: { name: 'syncEnabled', type: 'boolean', byDefault: true },
   'autopurge.snapRetainCount': { name: 'autopurgeSnapRetainCount', type: 'int32', byDefault: 3 },
-  'autopurge.purgeInterval': { name: 'autopurgePurgeIntervalHours', type: 'int32', byDefault: 0 },
+  'autopurge.purgeInterval': { name: 'autopurgePurgeIntervalHours', type: 'hours', byDefault: 0 },
 
   // The quorum
   electionAlg: { name: 'electionAlg', type: 'electionAlg', byDefault: 3, isFollowed: true },
@@ -134,7 +134,7 @@ type Rows = typeof settingRows;
 export type SettingKey = keyof Rows;
 
 type ValueOf<Row extends SettingRow> =
-  | (Row['type'] extends 'int32' | 'int64' | 'electionAlg' ? number : never)
+  | (Row['type'] extends 'int32' | 'int64' | 'hours' | 'electionAlg' ? number : never)
   | (Row['type'] extends 'boolean' ? boolean : never)
   | (Row['type'] extends 'text' | 'path' ? string : never)
   | (Row['type'] extends 'peerType' ? LearnerType : never)

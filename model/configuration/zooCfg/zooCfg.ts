@@ -16,7 +16,7 @@ export interface ServerFiles {
   readonly dynamic?: string;
   /** `myid` of the data directory; absent without a file. */
   readonly myid?: string;
-  /** That reads them; by default the newest. */
+  /** The release that reads them; by default `DEFAULT_RELEASE`. */
   readonly release?: Release;
   /** Properties of the Java process, `-Dname=value`. */
   readonly jvm?: Readonly<Record<string, string>>;

@@ -17,6 +17,8 @@ export function read(state: State, request: Request, session: string, asker: Ask
     case 'getAllChildrenNumber':
       return readZnode(state, request.type, request.path, asker);
     case 'multiRead': {
+      // Only some releases refuse so many parts.
+      if (request.parts.length > 1_000) return null;
       const results = request.parts.flatMap((part) => readPart(state, part, asker) ?? []);
       return results.length < request.parts.length ? null : success({ type: 'results', results });
     }

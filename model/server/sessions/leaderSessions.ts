@@ -90,9 +90,11 @@ function settingsForReconfig(self: Server): ServiceSettings {
   );
   const { membership: active, standaloneEnabled, variants } = config;
   const synced = [...new Set([id, ...followers.map(({ sid }) => sid)])];
+  const settings = settingsOf(self);
+  const takesSecurePort = settings.rules.listsSecurePorts === true;
   return {
-    ...settingsOf(self),
-    leader: { active, seen: reconfig.seen, synced, standaloneEnabled, variants },
+    ...settings,
+    leader: { active, seen: reconfig.seen, synced, standaloneEnabled, takesSecurePort, variants },
   };
 }
 

@@ -85,6 +85,8 @@ class Answering {
       case 'getEphemerals':
         return this.plain(answer(zxid, { type: 'ephemerals', paths: this.ephemerals(request.prefix) }));
       case 'multiRead': {
+        if (request.parts.length > (rules.multiReadPartsMax ?? Infinity))
+          return this.plain(refusal(zxid, 'BADARGUMENTS'));
         const results = request.parts.map((part) => this.part(part));
         return this.plain(answer(zxid, { type: 'results', results }));
       }
@@ -105,8 +107,10 @@ class Answering {
         return this.plain(after === watches ? refusal(zxid, 'NOWATCHER') : answer(zxid), after);
       }
       case 'setWatches':
-      case 'setWatches2':
-        return { ...answer(zxid), ...rearm(watches, tree, connection, request, rules) };
+      case 'setWatches2': {
+        const armed = rearm(watches, tree, connection, request, rules);
+        return { ...answer(zxid), ...armed, events: armed.events.filter(({ path }) => this.hearsOf(path)) };
+      }
       case 'whoAmI': {
         const users = reader.ids.map((identity) => ({ scheme: identity.scheme, user: userOf(identity) }));
         return this.plain(answer(zxid, { type: 'who', users }));
@@ -127,6 +131,13 @@ class Answering {
     const node = znodeAt(this.tree, path);
     if (node === undefined) return 'NONODE';
     return isAllowed(node.acl, wanted, this.reader.ids, this.settings) ? node : 'NOAUTH';
+  }
+
+  /** Whether the client is sent an event that it has missed. A deleted znode has no ACL to ask. */
+  private hearsOf(path: string): boolean {
+    return (
+      this.settings.rules.missedEventsNeedRead !== true || this.readable(path, permissions.read) !== 'NOAUTH'
+    );
   }
 
   /** The watch is set whether there is a znode or not: it may wait for the creation. */

@@ -6,7 +6,7 @@ import type { Zxid } from '../../zxid.ts';
 import type { Identity } from './identity.ts';
 import type { ErrorCode } from './errorCode.ts';
 import { type Outstanding, type PendingZnode, withRecord } from './outstanding.ts';
-import type { ServiceSettings } from './serviceRules.ts';
+import type { ServiceRules, ServiceSettings } from './serviceRules.ts';
 
 export interface Check {
   readonly tree: DataTree;
@@ -42,4 +42,5 @@ export const isExpected = (version: number, expected: number): boolean =>
   expected === -1 || expected === version;
 
 /** Versions are 32 bits wide and wrap around. Source: `PrepRequestProcessor.checkAndIncVersion`. */
-export const nextVersion = (version: number): number => (version + 1) | 0;
+export const nextVersion = (version: number, { versionSkipsAny }: ServiceRules): number =>
+  version === -2 && versionSkipsAny === true ? 0 : (version + 1) | 0;

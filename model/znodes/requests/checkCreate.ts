@@ -4,7 +4,7 @@ import type { CreationBody } from '../tree/transaction.ts';
 import { type Acl, type Counters, type Lifetime, PERSISTENT } from '../tree/znode.ts';
 import { isAllowed, permissions } from './accessControl.ts';
 import { storedAcl } from './storedAcl.ts';
-import { type Check, nextVersion, noting, type CheckResult } from './check.ts';
+import { type Check, noting, type CheckResult } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
 import { pendingWith, type PendingZnode, pendingZnode } from './outstanding.ts';
 import { pathMistake } from './path.ts';
@@ -33,7 +33,7 @@ export function checkCreate(check: Check, request: CreateRequest): CheckResult {
   if (exceedsQuota(tree, settings, path, { nodes: 1, bytes: dataLength })) return 'QUOTAEXCEEDED';
   // A real server stops when it applies this one.
   if (request.type === 'createTTL' && !isTtl(request.flags)) return 'BADARGUMENTS';
-  const creations = nextVersion(parent.creations);
+  const creations = (parent.creations + 1) | 0;
   const { counters } = request;
   const body = bodyOf(request, path, acl, creations);
   return {

@@ -80,7 +80,7 @@ function checkSetData(check: Check, { path, data, version }: SetDataRequest): Ch
   if (exceedsQuota(tree, settings, path, { nodes: 0, bytes })) return 'QUOTAEXCEEDED';
   const compared = settings.ignoresPendingVersion === true ? (tree.nodes.get(path) ?? znode) : znode;
   if (!isExpected(compared.version, version)) return 'BADVERSION';
-  const next = nextVersion(znode.version);
+  const next = nextVersion(znode.version, settings.rules);
   return {
     body: { type: 'setData', path, data, version: next },
     outstanding: noting(check, [[path, pendingWith(znode, { version: next, dataLength })]]),
@@ -95,7 +95,7 @@ function checkVersion(check: Check, { path, version }: CheckRequest): CheckResul
   if (znode === null) return 'NONODE';
   if (!isAllowed(znode.acl, permissions.read, ids, settings)) return 'NOAUTH';
   if (!isExpected(znode.version, version)) return 'BADVERSION';
-  return { body: { type: 'check', path, version: nextVersion(znode.version) }, outstanding };
+  return { body: { type: 'check', path, version: nextVersion(znode.version, settings.rules) }, outstanding };
 }
 
 export function checkSetAcl(
@@ -111,10 +111,11 @@ export function checkSetAcl(
   if (znode === null) return 'NONODE';
   if (!isAllowed(znode.acl, permissions.admin, ids, settings)) return 'NOAUTH';
   if (!isExpected(znode.aversion, version)) return 'BADVERSION';
-  const next = nextVersion(znode.aversion);
+  const next = nextVersion(znode.aversion, settings.rules);
+  // In older releases the new list counts once it is applied: requests that follow at once are still checked against the old one.
+  const pendingAcl = settings.rules.heedsPendingAcl === true ? stored : znode.acl;
   return {
     body: { type: 'setACL', path, acl: stored, version: next },
-    // The new list counts once it is applied: requests that follow at once are still checked against the old one.
-    outstanding: noting(check, [[path, pendingWith(znode, { aversion: next })]]),
+    outstanding: noting(check, [[path, pendingWith(znode, { aversion: next, acl: pendingAcl })]]),
   };
 }

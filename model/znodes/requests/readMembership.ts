@@ -26,12 +26,15 @@ const UNCHECKED: readonly ErrorId[] = [
 export const errorCodeOf = (id: ErrorId): ErrorCode =>
   UNCHECKED.includes(id) ? 'MARSHALLINGERROR' : 'BADARGUMENTS';
 
-/** @returns The configuration, with its servers in the order of the text; or the error of a `reconfig` that brings this text. */
-export function readMembership(text: string, version: Zxid): Membership | ErrorCode {
+/**
+ * @param takesSecurePort - False for the argument of a `reconfig` in a release without such ports.
+ * @returns The configuration, with its servers in the order of the text; or the error of a `reconfig` that brings this text.
+ */
+export function readMembership(text: string, version: Zxid, takesSecurePort = true): Membership | ErrorCode {
   const { list } = readProperties(text);
   if (!list.every(({ key }) => /^(?:server\.|group|weight|version$)/.test(key))) return 'BADARGUMENTS';
   const findings = new Findings();
-  const source = { file: 'dynamic', isMultiAddress: true, hasOracle: false } as const;
+  const source = { file: 'dynamic', isMultiAddress: true, hasOracle: false, takesSecurePort } as const;
   const members = readMembers(list, source, findings);
   const [error] = findings.errors;
   if (error !== undefined) return errorCodeOf(error.id);

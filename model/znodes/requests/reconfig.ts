@@ -56,17 +56,15 @@ export const requestedMembers = (
   leader: LeaderMembers,
   version: Zxid,
 ): Membership | ErrorCode =>
-  request.members === null
-    ? changed(leader.seen, request, version)
-    : replaced(request.members, leader, version);
+  request.members === null ? changed(leader, request, version) : replaced(request.members, leader, version);
 
 /** The bulk form names all members. */
 function replaced(
   members: string,
-  { standaloneEnabled }: LeaderMembers,
+  { standaloneEnabled, takesSecurePort }: LeaderMembers,
   version: Zxid,
 ): Membership | ErrorCode {
-  const next = readMembership(members.replaceAll(',', '\n'), version);
+  const next = readMembership(members.replaceAll(',', '\n'), version, takesSecurePort);
   if (typeof next === 'string') return next;
   if (next.servers.some(({ addresses }) => addresses.length > 1)) return 'BADARGUMENTS';
   const { length: voters } = next.quorum.voters;
@@ -76,7 +74,7 @@ function replaced(
 
 /** The incremental form: servers leave, then others join. One that joins again replaces its line. */
 function changed(
-  current: Membership,
+  { seen: current, takesSecurePort }: LeaderMembers,
   { joining, leaving }: ReconfigRequest,
   version: Zxid,
 ): Membership | ErrorCode {
@@ -85,7 +83,7 @@ function changed(
   if (leavers.includes(null)) return 'MARSHALLINGERROR';
   let servers = current.servers.filter(({ id }) => !leavers.includes(id));
   for (const item of itemsOf(joining ?? '', ',')) {
-    const joiner = joinerOf(item);
+    const joiner = joinerOf(item, takesSecurePort);
     if (typeof joiner === 'string') return joiner;
     servers = servers.filter(({ id }) => id !== joiner.id);
     const taken = servers.flatMap(distinctAddresses);
@@ -106,14 +104,14 @@ const itemsOf = (text: string, separator: string): readonly string[] =>
     .map(trim)
     .filter((item) => item !== '');
 
-function joinerOf(item: string): ServerLine | ErrorCode {
+function joinerOf(item: string, takesSecurePort: boolean): ServerLine | ErrorCode {
   const [key, value, ...surplus] = itemsOf(item, '=');
   if (key === undefined || value === undefined || surplus.length > 0) return 'BADARGUMENTS';
   const id = parseDecimal(key.slice(key.lastIndexOf('.') + 1), 'int64');
   if (id === null) return 'MARSHALLINGERROR';
   try {
-    const line = readServerLine({ id, key, value, isMultiAddress: false });
-    return line.client === null ? 'BADARGUMENTS' : line;
+    const line = readServerLine({ id, key, value, isMultiAddress: false, takesSecurePort });
+    return line.client === null && line.secureClient === undefined ? 'BADARGUMENTS' : line;
   } catch (error) {
     if (error instanceof LineError) return errorCodeOf((error as LineError).id);
     throw error;
@@ -121,13 +119,14 @@ function joinerOf(item: string): ServerLine | ErrorCode {
 }
 
 /** @returns The addresses of a server that no other may have. */
-const distinctAddresses = ({ addresses, client }: ServerLine): readonly string[] =>
+const distinctAddresses = ({ addresses, client, secureClient }: ServerLine): readonly string[] =>
   [
     ...addresses.flatMap(({ host, quorumPort, electionPort }) => [
       { host, port: quorumPort },
       { host, port: electionPort },
     ]),
     ...(client === null ? [] : [client]),
+    ...(secureClient === undefined ? [] : [secureClient]),
   ]
     .filter(({ host }) => !isLoopback(host) && !isWildcard(host))
     .map((address) => addressText(address).toLowerCase());

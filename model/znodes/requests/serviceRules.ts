@@ -48,6 +48,18 @@ export interface ServiceRules {
   readonly transactionPadding: 'none' | 'fixed' | 'double';
   /** Whether a read-only server has only local sessions (ZOOKEEPER-3863; 3.7.0). */
   readonly readOnlyIsLocal: boolean;
+  /** Whether the leader deletes a container that never had a child, five minutes after its last change (ZOOKEEPER-4915; 3.10.0). */
+  readonly deletesUnusedContainers?: true;
+  /** Whether the version that follows −2 is 0, because −1 stands for any version (ZOOKEEPER-4743; 3.10.0). */
+  readonly versionSkipsAny?: true;
+  /** Whether a write is checked against an ACL that is proposed and not yet applied (CVE-2026-100235; 3.8.8, 3.9.7). */
+  readonly heedsPendingAcl?: true;
+  /** Whether the events that a restored watch has missed need READ, too (CVE-2026-59739; 3.8.7, 3.9.6). */
+  readonly missedEventsNeedRead?: true;
+  /** How many parts a `multiRead` may have (CVE-2026-100302; 3.8.8, 3.9.7). */
+  readonly multiReadPartsMax?: number;
+  /** Whether the line of a server may name a secure client port (ZOOKEEPER-4276; 3.10.0). */
+  readonly listsSecurePorts?: true;
 }
 
 const of395: ServiceRules = {
@@ -69,6 +81,16 @@ const of395: ServiceRules = {
   closeListsPaths: true,
   transactionPadding: 'double',
   readOnlyIsLocal: true,
+};
+
+const of3100: ServiceRules = {
+  ...of395,
+  deletesUnusedContainers: true,
+  versionSkipsAny: true,
+  heedsPendingAcl: true,
+  missedEventsNeedRead: true,
+  multiReadPartsMax: 1_000,
+  listsSecurePorts: true,
 };
 
 const of393: ServiceRules = { ...of395, ipv6: false };
@@ -158,6 +180,7 @@ const rules: Readonly<Record<Release, ServiceRules>> = {
   '3.9.3': of393,
   '3.9.4': of395,
   '3.9.5': of395,
+  '3.10.0': of3100,
 };
 
 export const serviceRulesOf = (release: Release): ServiceRules => rules[release];
@@ -192,5 +215,6 @@ export interface LeaderMembers {
   /** The leader, and the followers that get its proposals and have answered in time. */
   readonly synced: readonly number[];
   readonly standaloneEnabled: boolean;
+  readonly takesSecurePort: boolean;
   readonly variants: Variants;
 }

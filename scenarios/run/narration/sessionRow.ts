@@ -1,4 +1,5 @@
 /** Lines about znodes, sessions and watches. */
+import { serviceRulesOf } from '../../../model/znodes/requests/serviceRules.ts';
 import type { Reply, ServiceRequest, SessionObservation } from '../../../model/index.ts';
 import type { RequestEvent } from '../../../model/client/outcomes/requests.ts';
 import { isReadOnlyIn, takesZxid } from '../../../model/client/outcomes/replies.ts';
@@ -57,7 +58,7 @@ function narrateEvent(narration: Narration, event: RequestEvent): Narrated {
     }
     case 'notified': {
       // The client hears of a change that it has missed. Before 3.9.0 such an event looks like any other.
-      const isLate = event.event.zxid < 0 && scenario.run.ensemble.release.startsWith('3.9.');
+      const isLate = event.event.zxid < 0 && serviceRulesOf(scenario.run.ensemble.release).eventsHaveZxid;
       return ['key', { id: 'told.watchFired', params: { client, event: event.event, isLate } }];
     }
     case 'session':

@@ -31,7 +31,9 @@ function clientPortIn(written: Values): string | undefined {
   const ofLines = new Set(
     written
       .entries()
-      .flatMap(([key, line]) => (key.startsWith('server.') ? (/;.*?(\d+)$/.exec(line)?.slice(1) ?? []) : [])),
+      .flatMap(([key, line]) =>
+        key.startsWith('server.') ? (/^[^;]*;[^;]*?(\d+)(?:;|$)/.exec(line)?.slice(1) ?? []) : [],
+      ),
   );
   return written.get('clientPort') ?? (ofLines.size === 1 ? [...ofLines][0] : undefined);
 }

@@ -24,7 +24,7 @@ function movedByReconfig(step: AuthoredStep, known: Cast['addresses']): readonly
     if (hosts === undefined) return [];
     // The leader refuses a line that cannot be read.
     const asked = unlessThrown(LineError, () =>
-      readServerLine({ id, key, value: value.trim(), isMultiAddress: false }),
+      readServerLine({ id, key, value: value.trim(), isMultiAddress: false, takesSecurePort: true }),
     );
     return asked?.addresses.some(({ host }) => !hosts.includes(host)) === true ? id : [];
   });

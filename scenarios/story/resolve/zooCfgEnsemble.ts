@@ -15,6 +15,8 @@ import {
 } from '../../../model/configuration/zooCfg/index.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import type { AuthoredEnsemble, AuthoredZooCfg } from '../authored/authoredEnsemble.ts';
+import { originOf } from '../origin.ts';
+import type { Scenario } from '../authored/scenario.ts';
 import { surroundingsOf } from './resolveEnsemble.ts';
 import type { ZooCfgReader } from './servers.ts';
 import {
@@ -197,6 +199,24 @@ export const zooCfgReader =
       throw new ScenarioError(path, { id: 'error.listsStranger', params: { server: stranger.id } });
     return own;
   };
+
+/** @throws ScenarioError if a step brings a release that refuses a value which the release before it has ignored or taken. */
+export function checkFilesAtUpgrades({ ensemble, steps }: Pick<Scenario, 'ensemble' | 'steps'>): void {
+  let texts = [ensemble.zooCfg ?? []].flat();
+  for (const [at, step] of steps.entries()) {
+    const zooCfg = 'zooCfg' in step ? step.zooCfg : undefined;
+    const release = 'release' in step ? step.release : undefined;
+    if (typeof zooCfg === 'string') texts = [zooCfg];
+    if (release === undefined || zooCfg !== undefined) continue;
+    const errors = texts.flatMap(
+      (text) => readZooCfg({ zooCfg: text, release: releaseMeant(release) }).errors,
+    );
+    // Only the files with which a server starts come with its `myid` and its dynamic file.
+    const error = errors.find(({ file, id }) => file === 'zooCfg' && id !== 'zooCfg.fileMissing');
+    if (error !== undefined)
+      throw new ScenarioError(['steps', originOf(step)?.index ?? at, 'release'], problemOf(error));
+  }
+}
 
 /** @returns The text with which the story begins for a server. */
 function textOf({ zooCfg, myid }: AuthoredEnsemble, server: number, path: Path): string {

@@ -26,7 +26,9 @@ const beginningOf = (word: string, known: readonly string[]): string | null =>
   known.find((key) => key.length > 3 && word.startsWith(key)) ?? null;
 
 const publishedRanges = (): readonly string[] =>
-  Object.entries(publishedPatches).map(([line, [first, last]]) => `${line}.${first}–${line}.${last}`);
+  Object.entries(publishedPatches).map(([line, [first, last]]) =>
+    first === last ? `${line}.${first}` : `${line}.${first}–${line}.${last}`,
+  );
 
 /** @returns What is wrong with the name of a release that is not known, and which one to use. */
 export const unknownRelease = (word: string): Mistake => ({

@@ -33,6 +33,11 @@ export const zooCfgInEnglish = {
   'zooCfg.cnxTimeoutNotANumber': (p) => notANumber('cnxTimeout', p.value),
   'zooCfg.notABoolean': (p) =>
     unlessComment(p.value, `"${shown(p.key)}" needs true or false, found "${shown(p.value)}"`),
+  'zooCfg.notAnInterval': (p) =>
+    unlessComment(
+      p.value,
+      `"${p.key}" needs an integer, of hours or followed by ms, s, m, h or d, found "${shown(p.value)}"`,
+    ),
   'zooCfg.portOutOfRange': (p) => `${p.port} is not a port: expected 0 to 65535`,
   'zooCfg.electionAlg': (p) => `election algorithm ${p.value} no longer exists: use 3`,
   'zooCfg.unknownPeerType': (p) =>
@@ -104,7 +109,7 @@ export const zooCfgInEnglish = {
 
   // Accepted by ZooKeeper, but not by this model
   'zooCfg.outsideModel': (p) =>
-    `"${shown(p.key)}" is ${p.value}, but zablab supports only ${grouped(p.min)} to ${grouped(p.max)}`,
+    `"${shown(p.key)}" is ${p.value}, but zablab supports only ${grouped(p.min)}${p.min === p.max ? '' : ` to ${grouped(p.max)}`}`,
   'zooCfg.serverTwice': (p) =>
     `server ${p.server} has two lines: ZooKeeper uses either of them at random, so keep one`,
   'zooCfg.groupMemberNotVoter': (p) =>
@@ -149,6 +154,7 @@ export const zooCfgInEnglish = {
       ? `unknown key "${shown(p.key)}": ZooKeeper ignores it`
       : `unknown key "${shown(p.key)}": did you mean "${nearest}"?`;
   },
+  'zooCfg.keyOfLaterRelease': (p) => `"${p.key}" has no effect before ZooKeeper ${p.since}`,
   'zooCfg.keyNamedOtherwise': (p) =>
     `"${shown(p.key)}" has no effect in this file: ZooKeeper reads "${p.name}"`,
   'zooCfg.keyNeedsJvm': (p) => `"${p.key}" has no effect in this file: pass it to Java as -D${p.key}=…`,

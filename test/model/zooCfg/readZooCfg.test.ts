@@ -92,15 +92,20 @@ describe('one server', () => {
   });
 
   it('reads every key that the parser knows: a value other than the default arrives', () => {
-    const values = { int32: '2181', int64: '17', text: 'some text', path: '/some/path' } as const;
+    const values = { int32: '2181', int64: '17', hours: '5', text: 'some text', path: '/some/path' } as const;
     for (const [key, { name, type, byDefault }] of Object.entries(settingRows)) {
       if (type === 'electionAlg') continue;
       const value = type === 'boolean' ? String(!byDefault) : type === 'peerType' ? 'Observer' : values[type];
       const text = `${key}=${value}\n`;
       const { settings: read } = readZooCfg({ zooCfg: text });
-      const expected = { ...values, int32: 2_181, int64: 17, boolean: !byDefault, peerType: 'observer' }[
-        type
-      ];
+      const expected = {
+        ...values,
+        int32: 2_181,
+        int64: 17,
+        hours: 5,
+        boolean: !byDefault,
+        peerType: 'observer',
+      }[type];
       // The list of servers has the last word on the role.
       expect(read[name], key).toEqual(type === 'peerType' ? 'participant' : expected);
     }

@@ -11,6 +11,13 @@ const dynamic = (text: string, ...lines: readonly string[]): ServerFiles => ({
 
 const badValues: readonly Example[] = [
   example(
+    'an unknown unit',
+    { ...oneOfThree('autopurge.purgeInterval=1w'), release: '3.10.0' },
+    'zooCfg.notAnInterval',
+    'zooCfg:9:25',
+    { key: 'autopurge.purgeInterval', value: '1w' },
+  ),
+  example(
     'a value that is not a number',
     oneOfThree('maxClientCnxns = sixty'),
     'zooCfg.notANumber',

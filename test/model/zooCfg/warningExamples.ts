@@ -22,6 +22,13 @@ export const warningExamples: readonly Example[] = [
     'zooCfg:9:27',
     { value: 1, used: 3 },
   ),
+  example(
+    'a key of a later release',
+    { ...oneOfThree('jvm.pause.monitor=yes'), release: '3.5.9' },
+    'zooCfg.keyOfLaterRelease',
+    'zooCfg:9:1',
+    { key: 'jvm.pause.monitor', since: '3.5.10' },
+  ),
   example('one server line', oneOf(threeServers[0]), 'zooCfg.onlyOneServer', 'zooCfg:6:1', { server: 1 }),
   example('no server line', oneOf(), 'zooCfg.runsStandalone', 'zooCfg:1:1', {}),
   example('two servers', oneOf(...threeServers.slice(0, 2)), 'zooCfg.toleratesNoFailure', 'zooCfg:6:1', {

@@ -141,7 +141,7 @@ The list comes from the commits to the packages \`quorum\` and \`persistence\` s
 
 ${table(
   ['ZOOKEEPER-', 'what goes wrong', 'introduced in', 'fixed in'],
-  unmodelledBugs.map(({ number, sentence, introduced = [], fixed: later = ['no release yet'] }) => [
+  unmodelledBugs.map(({ number, sentence, introduced = [], fixed: later = [] }) => [
     String(number),
     sentence,
     introduced.join(', '),

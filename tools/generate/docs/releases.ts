@@ -71,17 +71,25 @@ ${table(['change', 'before it', 'first releases with it'], requestRows)}
 A story has no verdict if it fails with a bug that only your release has,
 if the model can add that bug and all servers run one release. \`zablab list 3.6.2\` names the known bugs of a release that its simulation lacks.
 
-A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.10.0\` runs the newest modelled release, with a warning. \`~3.6\` is the newest of that line.
+A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.9.8\` runs the nearest modelled release, with a warning. \`~3.6\` is the newest of that line.
 
 ## What was read
 
-The rules and the histories of bugs come from Apache's tags up to 3.8.6 and 3.9.5. [The protocol](../internals/protocol.md) compares the simulation with 3.9.5.
-The tags of later releases were not read.
+The rules and the histories of bugs come from Apache's tags. [The protocol](../internals/protocol.md) compares the simulation with 3.9.5.
+Up to 3.8.8, 3.9.7 and 3.10.0, later tags do not change election, synchronisation or broadcast, so 3.10.0 has the open bugs of 3.9.5.
 
-| release | read | its other advisories, which are not modelled |
-|---|---|---|
-| 3.8.7, 3.9.6 | Apache's five advisories; the branches up to 17 July 2026 and the notes of 3.9.6, which show no change of the protocol | CVE-2026-59969 (host names in quorum TLS); CVE-2026-84439 and CVE-2026-84501 (forged log entries) |
-| 3.8.8, 3.9.7 | only Apache's five advisories | CVE-2026-100252 (SASL identities). Two let a client keep a server of an earlier release from starting: CVE-2026-100300 (by writes under \`/zookeeper/quota\`) and CVE-2026-115448 (by deeply nested znodes) |
+| release | its other advisories, which are not modelled |
+|---|---|
+| 3.8.7, 3.9.6 | CVE-2026-59969 (host names in quorum TLS); CVE-2026-84439 and CVE-2026-84501 (forged log entries) |
+| 3.8.8, 3.9.7 | CVE-2026-100252 (SASL identities). Two let a client keep a server of an earlier release from starting: CVE-2026-100300 (by writes under \`/zookeeper/quota\`) and CVE-2026-115448 (by deeply nested znodes) |
+
+3.10.0 is modelled with the changes of requests above, except CVE-2026-79993 and the 64 MB limit of \`multiRead\`, and with these:
+
+- \`autopurge.purgeInterval\` takes ms, s, m, h or d. Its milliseconds have 32 bits: 25 days overflow.
+- A server's line may end with \`;port;securePort\` or \`;;securePort\`.
+- A container that never had a child is deleted after five minutes.
+- The AdminServer is off by default.
+- A version skips −1.
 
 ## Rules that differ between releases
 

@@ -7,9 +7,9 @@ import { PLACEHOLDER } from '../templates.ts';
 /** The script changes between the builds of a tag: the releases of which some builds may have a check, and of which all do. */
 type Builds = { readonly some: RegExp; readonly all?: RegExp };
 const RECENT = { some: /^/, all: /^3\.(?!4|5|6\.[0-3]$|7\.0$)/ };
-const ANONYMOUS = { some: /^3\.(?!9\.(?:[5-9]|\d\d))/, all: /^3\.(?:[4-8]|9\.[0-2]$)/ };
-const FIPS = { some: /^3\.9(?!\.[0-2]$)/, all: /^3\.9\.(?:[5-9]|\d\d)/ };
-const NEWEST = { some: /^3\.9(?!\.[0-4]$)/ };
+const ANONYMOUS = { some: /^3\.(?!9\.(?:[5-9]|\d\d)|\d\d)/, all: /^3\.(?:[4-8]|9\.[0-2]$)/ };
+const FIPS = { some: /^3\.(?:9(?!\.[0-2]$)|\d\d)/, all: /^3\.(?:9\.(?:[5-9]|\d\d)|\d\d)/ };
+const NEWEST = { some: /^3\.(?:9(?!\.[0-4]$)|\d\d)/ };
 /** What not all older builds of a release know: "3.5.6 ZOO_DATA_LOG_DIR=/log", or ids and roles in the list. */
 const LATE =
   /^3\.[45]\S* ZOO_(?:SNAP|AUTOP|LISTEN|DATA_LOG|MAX_SESS)| ZOO_(?:CFG_|PEER_|SERVERS=.*:(?::|obs))/;

@@ -34,6 +34,11 @@ export const zooCfgInChinese: Translation<typeof zooCfgInEnglish> = {
   'zooCfg.cnxTimeoutNotANumber': (p) => notANumber('cnxTimeout', p.value),
   'zooCfg.notABoolean': (p) =>
     unlessComment(p.value, `“${shown(p.key)}” 只能是 true 或 false，不能是 “${shown(p.value)}”`),
+  'zooCfg.notAnInterval': (p) =>
+    unlessComment(
+      p.value,
+      `“${p.key}” 需要整数（单位为小时，或后接 ms、s、m、h、d），却是 “${shown(p.value)}”`,
+    ),
   'zooCfg.portOutOfRange': (p) => `${p.port} 不是端口：端口从 0 到 65535`,
   'zooCfg.electionAlg': (p) => `选举算法 ${p.value} 已不存在：请用 3`,
   'zooCfg.unknownPeerType': (p) =>
@@ -91,7 +96,7 @@ export const zooCfgInChinese: Translation<typeof zooCfgInEnglish> = {
     `启用 “extendedTypesEnabled” 后编号最大为 ${p.max}，而这台服务器是 ${p.server}：它一当选领导者就会退出`,
 
   'zooCfg.outsideModel': (p) =>
-    `“${shown(p.key)}” 为 ${p.value}，而 zablab 只接受 ${grouped(p.min)} 到 ${grouped(p.max)}`,
+    `“${shown(p.key)}” 为 ${p.value}，而 zablab 只接受 ${grouped(p.min)}${p.min === p.max ? '' : ` 到 ${grouped(p.max)}`}`,
   'zooCfg.serverTwice': (p) => `服务器 ${p.server} 有两行：ZooKeeper 随机采用其中一行，请只保留一行`,
   'zooCfg.groupMemberNotVoter': (p) => `第 ${p.group} 组含有服务器 ${p.server}，而它不能投票：zablab 不支持`,
   'zooCfg.groupTwice': (p) => `第 ${p.group} 组有两行：ZooKeeper 算作两组，但只填充一组：zablab 不支持`,
@@ -125,6 +130,7 @@ export const zooCfgInChinese: Translation<typeof zooCfgInEnglish> = {
       ? `未知的键 “${shown(p.key)}”：ZooKeeper 会忽略它`
       : `未知的键 “${shown(p.key)}”：是否想写 “${nearest}”？`;
   },
+  'zooCfg.keyOfLaterRelease': (p) => `“${p.key}” 在 ZooKeeper ${p.since} 之前不起作用`,
   'zooCfg.keyNamedOtherwise': (p) => `“${shown(p.key)}” 在该文件中不起作用：ZooKeeper 读取的是 “${p.name}”`,
   'zooCfg.keyNeedsJvm': (p) => `“${p.key}” 在该文件中不起作用：请用 -D${p.key}=… 传给 Java`,
   'zooCfg.addressOfReader': (p) =>

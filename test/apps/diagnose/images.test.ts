@@ -61,6 +61,8 @@ describe("Bitnami's image", () => {
     ['latest', {}, SOME],
     ['latest', { ALLOW_EMPTY_PASSWORD: 'yes' }, []],
     ['3.9.5', { ...closed, ALLOW_EMPTY_PASSWORD: 'yes' }, []],
+    ['3.10.0', { ...closed, ALLOW_EMPTY_PASSWORD: 'yes' }, []],
+    ['3.10.0', auth, ['failure variableMissing']],
     ['3.9.2', auth, []],
     ['3.9.3', auth, SOME],
     ['3.9.5', auth, ['failure variableMissing']],

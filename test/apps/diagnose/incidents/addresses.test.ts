@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isEarlier } from '../../../../model/bugs/affected.ts';
 import { inferredFaults } from '../../../../apps/diagnose/logs/inferredFaults.ts';
 import { reportOf } from '../../../../apps/diagnose/logs/report.ts';
 import { timelineFrom } from './reading.ts';
@@ -43,15 +44,15 @@ const serves = (at: number) => [
   ),
 ];
 
-describe.each(['3.4.14', '3.5.9', '3.6.3', '3.8.0', '3.9.3'])('the logs of %s', (release) => {
-  const isOld = release < '3.6';
+describe.each(['3.4.14', '3.5.9', '3.6.3', '3.8.0', '3.9.3', '3.10.0'])('the logs of %s', (release) => {
+  const isOld = isEarlier(release, '3.6.0');
   const start = (at = 0) => [
     info(at, 'Reading configuration from: zoo.cfg'),
     info(at, `Server environment:zookeeper.version=${release}`),
   ];
   const binds = (address: string, at = 0) =>
     info(at, `${isOld ? 'My' : 'ID is accepting connections now, my'} election bind port: ${address}`);
-  const nameless = release < '3.7' ? 'zk1' : 'zk1/<unresolved>';
+  const nameless = isEarlier(release, '3.7.0') ? 'zk1' : 'zk1/<unresolved>';
   const fails = (at: number, why = UNRESOLVED): Line[] => [
     ...(isOld ? [binds(`${why === FOREIGN ? '/192.0.2.9' : nameless}:3888`, at)] : []),
     [at, 'ERROR', `Exception while listening\n${why}`],

@@ -101,7 +101,7 @@ const recorded: Scenario = {
     { t: 4, do: 'pause 1' },
     { t: 5, tick: 1_000 },
   ],
-  recording: 2,
+  recording: 3,
   until: '2s',
 };
 

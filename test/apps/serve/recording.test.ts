@@ -91,9 +91,10 @@ describe('a recording', () => {
     expect(lost?.why).toMatchObject({ kind: 'silent', timeoutMs: 6_000, tickedUs: 12_000_000 });
   });
 
-  it('of version 1 keeps its digest although it repeats "kill leader for 1s"', () => {
+  it('of version 1 kills the first leader again if it repeats "kill leader for 1s"', () => {
     const { story, end } = readRecorded(readFileSync(new URL('twoKills.ndjson', import.meta.url), 'utf8'));
-    expect(runScenario(resolveScenario(story)).digest).toBe(end?.digest);
+    const { events, elections } = runScenario(resolveScenario(story));
+    expect([events, elections.map(({ leader }) => leader)]).toEqual([end?.events, [3, 1]]);
   });
 
   it('ends where the disk is full, and says so once', () => {

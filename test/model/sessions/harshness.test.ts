@@ -144,7 +144,7 @@ describe('a client that hears from no server for 4/3 of its timeout', () => {
       { at: '1s', kill: 'all', for: '10s' },
       { at: '2s', get: { path: '/' } },
     ];
-    expect(played({ release }, steps).states).toEqual([state]);
+    expect(played({ release, clientWaits: false }, steps).states).toEqual([state]);
   });
 });
 

@@ -16,7 +16,7 @@ steps:
   - { at: 0s, start: all }
   - { at: 100ms, partition: [[3], [1, 2, 4]] }
   - { at: 3s, cut: [1, 2] }
-  - { at: 6s, write: { through: 1, path: /x, value: '1' } }
-  - { at: 5.1s, heal: all }
+  - { at: 4s, heal: all }
+  - { at: 5s, write: { through: 1, path: /x, value: '1' } }
 breaks: [a write reaches every server]
-until: 69s
+until: 68s

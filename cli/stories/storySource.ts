@@ -50,7 +50,7 @@ import { StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
 import type { Fields } from '../../scenarios/story/parts.ts';
 import { asText } from '../../scenarios/story/syntax/decode.ts';
-import { migrated } from '../../scenarios/run/migration/migrate.ts';
+import { asStored, migrated } from '../../scenarios/run/migration/migrate.ts';
 
 export type Input =
   | (InputFile & {
@@ -107,7 +107,7 @@ function linkedStory(link: InputFile): InputFile {
   const params = new URLSearchParams(link.shown.slice(link.shown.indexOf('#') + 1));
   const story = changed(migrated(storyFromLink(params.get('file') ?? '')), changesIn(params), ageOf(params));
   // Without `until`, a command would run it for longer than the page does.
-  const text = JSON.stringify({ ...story, until: duration(resolveScenario(story).run.untilUs) });
+  const text = JSON.stringify({ ...asStored(story), until: duration(resolveScenario(story).run.untilUs) });
   return { ...link, kind: 'story', chunks: () => [Buffer.from(text)] };
 }
 

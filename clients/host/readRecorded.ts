@@ -2,6 +2,7 @@
  * Reads a recording of `zablab serve --record`: one JSON object a line. A part begins with a line that names the format, the release and the
  * story; a `reset` begins another one. One line for each input follows, and the digest of the run at its end.
  */
+import { ifPossible } from '../../sim/data/thrown.ts';
 import { columnOf, parsed } from '../../scenarios/story/syntax/json.ts';
 import type { AuthoredInput } from '../../scenarios/story/authored/authoredInput.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -46,7 +47,7 @@ const isRecorded = (beginning: string): boolean => beginning.startsWith(BEGINNIN
 export function readRecorded(content: string, part?: number): RecordedPart {
   const lines = content.split('\n');
   // A crash may have cut off the last line.
-  lines.pop();
+  if (ifPossible((): unknown => JSON.parse(lines.at(-1) ?? '')) === null) lines.pop();
   const begins = lines.flatMap((line, index) => (isRecorded(line) ? [index] : []));
   const parts = begins.length;
   if (parts === 0) throw new ScenarioError([], { id: 'recorded.empty', params: {} });

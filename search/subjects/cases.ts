@@ -1,5 +1,6 @@
 /** One search over all cases of a story. */
 import { type Account, together } from '../../scenarios/run/account/account.ts';
+import { type OlderSteps, withOlderSteps } from '../../scenarios/run/migration/olderSteps.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { type Drawn, type Listed, numberIn, type Outcome, type Subject } from '../subject.ts';
@@ -12,6 +13,8 @@ export interface Case {
   readonly label?: LocalText | undefined;
   /** Of each step, if the file has other steps. Steps that are sent to another thread lose their origins. */
   readonly origins?: readonly (Origin | undefined)[] | undefined;
+  /** Of a migrated story, which loses them in the same way. */
+  readonly older?: OlderSteps | undefined;
 }
 
 /** @returns The numbers by which a report names the user's steps. A search leaves out those with `expect`. */
@@ -25,6 +28,9 @@ const withOrigins = (story: Scenario, { origins }: Pick<Case, 'origins'> = {}): 
         story,
         story.steps.map((step, at) => withOrigin(step, origins[at])),
       );
+
+const asRead = (story: Scenario, own: Case | undefined): Scenario =>
+  withOlderSteps(withOrigins(story, own), own?.older);
 
 /** @param kept - A story of a search begins with this many steps of its case: those without `expect`. */
 export const withOriginsOf = (story: Scenario, own: Case | undefined, kept: number): Scenario =>
@@ -54,11 +60,11 @@ export function overCases(
   { story, cases = [] }: { readonly story: Scenario; readonly cases?: readonly Case[] | undefined },
   subjectOf: (story: Scenario) => Subject,
 ): Subject {
-  const first = subjectOf(withOrigins(story, cases[0]));
+  const first = subjectOf(asRead(story, cases[0]));
   if (cases[0]?.label === undefined) return first;
   const subjects = [first];
   const at = (index = 0): Subject =>
-    (subjects[index] ??= subjectOf(withOrigins(cases[index]?.story ?? story, cases[index])));
+    (subjects[index] ??= subjectOf(asRead(cases[index]?.story ?? story, cases[index])));
   const marked = (drawn: Drawn, index = 0): Drawn => ({
     ...drawn,
     case: { index, label: cases[index]?.label },

@@ -3,6 +3,7 @@ import type { Account } from '../../scenarios/run/account/account.ts';
 import { conditionsProperty } from '../../scenarios/run/account/conditions.ts';
 import { remarkText } from '../../scenarios/run/account/remarkText.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { say } from '../../scenarios/text/message.ts';
 import type { Language } from '../../scenarios/text/language.ts';
@@ -34,7 +35,7 @@ const EVERY = 5;
 export function withOtherDelays(own: Scenario, seed = '1'): Account {
   const isOfOneRun = own.seed !== undefined || own.decisions !== undefined || (own.breaks ?? []).length > 0;
   if (isOfOneRun || numberIn(seed) % EVERY !== 0 || !hasExpectations(own)) return [];
-  const resolved = resolveScenario({ ...own, seed });
+  const resolved = resolveScenario(migrated({ ...own, seed }));
   // Only the expectations of this run count.
   const isUnchecked = !resolved.run.steps.some(
     ({ action }) =>

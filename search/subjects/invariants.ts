@@ -11,6 +11,7 @@ import { playStory } from '../../scenarios/run/play.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { clientIn } from '../../scenarios/story/resolve/clients.ts';
+import { migrated } from '../../scenarios/run/migration/migrate.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { spanFrom } from '../guided/spans.ts';
 import { storySpace } from '../guided/storySpace.ts';
@@ -78,7 +79,8 @@ export class InvariantSubject implements Subject {
 
   readonly draw = (seed: string): Drawn => {
     // A violation that the story expects may depend on its delays.
-    const story = numberIn(seed) === 1 ? this.given : changed(this.given, { seed, breaks: undefined });
+    const story =
+      numberIn(seed) === 1 ? this.given : migrated(changed(this.given, { seed, breaks: undefined }));
     return { story, kept: story.steps.length, guided: seed };
   };
 

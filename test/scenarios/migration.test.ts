@@ -1,6 +1,7 @@
 /** Drawn stories of formats 1 and 2 with overlapping faults. Their outcomes were recorded with the last kernel that knew those formats. */
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import {
   readCapsule,
   readStory,
@@ -10,6 +11,8 @@ import {
   type Scenario,
   writeStory,
 } from '../../api/index.ts';
+import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
+import { folderWith, zablab } from '../cli/terminal.ts';
 import { oneIn } from '../support/amount.ts';
 
 function outcomeOf(story: Scenario) {
@@ -59,4 +62,38 @@ it('a capsule whose failure needs an implied end is replayed exactly', () => {
   const capsule = readCapsule(textOf('olderCapsule.zsim'));
   expect(capsule.story.zablab).toBe(3);
   expect(replayCapsule(capsule)).toMatchObject({ breaks: true, isExact: true });
+});
+
+describe('a story whose implied end depends on its seed', () => {
+  // The end of the power failure also started the follower, which is server 1 with some seeds, and 2 with others.
+  const text = `zablab: 2
+ensemble: { servers: 3, tickTime: 500 }
+steps:
+  - { at: 0s, start: all }
+  - { at: 2s, kill: a follower, for: 60s }
+  - { at: 3s, powerOff: all, for: 1s }
+  - { at: 7s, write: { path: /x, value: new } }
+expect: [{ value: { at: 1, path: /x, is: new } }, { value: { at: 2, path: /x, is: new } }]
+until: 10s
+`;
+  const seeds = ['1', '2', '3', '4', '5', '6'];
+  const folder = folderWith({ 'old.yaml': text });
+  afterAll(() => folder.remove());
+  const type = (...words: string[]) => zablab(words, { directory: folder.path });
+
+  it('passes with each seed that a program gives it, although the ends of one seed do not fit all', () => {
+    const { scenario } = readStory(text);
+    const verdicts = (story: Scenario) => new Set(seeds.map((seed) => outcomeOf({ ...story, seed }).verdict));
+    expect(verdicts(scenario)).toEqual(new Set(['passed']));
+    expect(verdicts(readStory(writeStory(scenario)).scenario)).toContain('failed');
+  });
+
+  it('passes with each seed as a link', async () => {
+    const link = `https://example.org/#file=${storyToLink(parse(text) as Scenario)}`;
+    for (const seed of seeds) expect(await type('run', link, '--seed', seed)).toMatchObject({ code: 0 });
+  });
+
+  it('passes under the other delays of a search', async () => {
+    expect(await type('fuzz', 'old.yaml', '--runs', '20')).toMatchObject({ code: 0 });
+  });
 });

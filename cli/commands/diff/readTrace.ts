@@ -47,9 +47,9 @@ export function readTrace(file: InputFile, onRow: (row: TraceRow) => void): Foun
     }
     const at = { path: shown, line: found + 2, rows: header.rows };
     if (found >= header.rows) throw new InputError(diffMessage('wrong.traceTooLong', at));
-    // A last line without a newline: the file is truncated.
-    if (line.end === 'none') break;
-    const row = line.end === 'newline' ? readRow(line.text, found) : null;
+    const row = readRow(line.text, found);
+    // A part of a row without a newline: the file is truncated.
+    if (row === null && line.end === 'none') break;
     if (row === null) throw new InputError(diffMessage('wrong.traceRow', { ...at, row: found }));
     onRow(row);
     found++;

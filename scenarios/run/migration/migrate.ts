@@ -20,6 +20,7 @@ import { endAheadOf, isProcedure, unwatched } from '../steadyEnd.ts';
 import { withIdleCopies } from '../written/idleCopies.ts';
 import { type OldEffects, watchEffects } from './effects.ts';
 import { ImpliedEnds } from './impliedEnds.ts';
+import { olderStepsOf, withOlderSteps } from './olderSteps.ts';
 import { withCurrentRecording } from './recording.ts';
 import { rewritesOf } from './rewrites.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
@@ -44,10 +45,17 @@ export function migrated(given: PlainStory, keeps: Kept = 'verdict'): Scenario {
   const old = asScenario(given);
   const { zablab } = Object(old) as Partial<Scenario>;
   if (isWritten(old)) return old;
-  if (zablab !== 1 && zablab !== 2) return withCurrentRecording(old);
+  if (zablab !== 1 && zablab !== 2) {
+    const older = olderStepsOf(Object(old) as Scenario);
+    const isOtherRun = older !== undefined && older.seed !== old.seed;
+    return isOtherRun
+      ? migrated({ ...old, zablab: older.zablab, steps: older.steps })
+      : withCurrentRecording(old);
+  }
   resolveScenario(old);
   const story = withCurrentRecording({ ...old, zablab: 3, ...(zablab === 1 && defaultsOfFormat1(old)) });
-  const result = mayDiffer(story) ? withOldRules(story, keeps) : story;
+  const older = keeps === 'verdict' ? { zablab, steps: old.steps, seed: old.seed } : undefined;
+  const result = mayDiffer(story) ? withOlderSteps(withOldRules(story, keeps), older) : story;
   // The inputs of an old recording have passwords, so they are not kept.
   stored.set(result, story.recorded === old.recorded ? old : { ...story, zablab });
   return result;

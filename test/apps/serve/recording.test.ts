@@ -60,6 +60,10 @@ describe('a recording', () => {
     expect(lost[0]?.lines.at(-1)?.id).toBe('told.expiryCommitted');
   });
 
+  it('is whole without its last newline', () => {
+    expect(readRecorded(text.trimEnd())).toEqual(readRecorded(text));
+  });
+
   it('opens up to its last whole record where it was cut off', () => {
     const lines = text.split('\n');
     const whole = readRecorded(text, 1).story.recorded ?? [];

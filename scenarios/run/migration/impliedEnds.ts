@@ -11,7 +11,7 @@ import { allInForce, faultsOn } from '../../../sim/faults/inForce.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { originOf, withOrigin } from '../../story/origin.ts';
-import { changed, type Fields, stepOf } from '../../story/parts.ts';
+import { changed, type Fields, stepOf, verbOf } from '../../story/parts.ts';
 import { castOf } from '../../story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
@@ -36,14 +36,18 @@ export class ImpliedEnds {
   readonly steps: AuthoredStep[] = [];
   /** Those that must come before the other ends of their instant. The story has to be played again with them. */
   readonly early: AuthoredStep[] = [];
-  /** The written steps whose flaps a newer cut has replaced while they waited. The effect of that cut was theirs, too. */
-  readonly takenOver = new Set<number | undefined>();
+  /** The step of each fault, also of one that a step of `steps` has begun again. */
+  readonly sources: Map<Fault, AuthoredStep | undefined>;
+  readonly begunAgain = new Set<Fault>();
+  /** Entries that a newer fault has replaced, or that wait to flap again, until a fault frees their thing. */
+  replaced: readonly InForce[] = [];
   /** The entries that the old rules have ended. Each entry has a `Thing` of its own, which its copies keep. */
   private readonly ended = new Set<Thing>();
   /** Servers that the end of a kill or a power failure has left down. */
   private readonly leftDown = new Set<number>();
   private flaps: readonly WaitingFlap[] = [];
-  private readonly sources: Map<Fault, AuthoredStep | undefined>;
+  /** A server looks names up as it starts. `start` or `restoreName`, if the old rules put it before the other in this instant. */
+  private readonly firstVerbs = new Set<string>();
   private readonly story: Scenario;
   private readonly judgedUs: number;
   private readonly run: ZabRun;
@@ -70,23 +74,28 @@ export class ImpliedEnds {
     const world = kernelOf(this.run.world);
     const overlap = overlapIn(fault);
     if (fault.kind === 'start' && overlap?.isEnd === true) this.leftDown.add(Number(fault.process));
+    const restores = fault.kind === 'name' && fault.hiddenFrom.length === 0;
+    if (restores && this.leftDown.size > 0) this.firstVerbs.add('start');
+    const starts = fault.kind === 'start' || fault.kind === 'restart';
+    if (starts && this.ended.values().some(({ kind }) => kind === 'name')) this.firstVerbs.add('restoreName');
     if (fault.kind === 'start' || fault.kind === 'kill' || fault.kind === 'powerOff') return;
     const effects = effectsOf(world, fault);
-    for (const { entry } of this.flaps)
-      if (effects.some(({ on, value }) => value !== null && equalValues(on, entry.on)))
-        this.takenOver.add(originOf(this.sources.get(entry.by.asked))?.index);
+    this.replaced = [...new Set([...this.replaced, ...this.flaps.map(({ entry }) => entry)])].filter(
+      (entry) => !effects.some(({ on, value }) => value === null && equalValues(on, entry.on)),
+    );
     this.flaps = this.flaps.filter(({ entry }) => !effects.some(({ on }) => equalValues(on, entry.on)));
     // The end of a hang that names no thread spared a thread whose first hang named it.
     const first = [overlap?.ended ?? [], overlap?.lasting ?? []]
       .flat()
       .toSorted((a, b) => a.sinceUs - b.sinceUs)[0];
     if (fault.kind === 'hang' && fault.thread === undefined && first && 'thread' in first.fault) return;
-    for (const { on } of overlap?.lasting ?? []) this.ended.add(on);
     for (const { on, value } of effects) {
       const entries = value === null ? [] : faultsOn(world, on);
-      for (const older of entries)
-        if (!equalValues(older.value, entries.at(-1)?.value)) this.ended.add(older.on);
+      const older = entries.filter((entry) => !equalValues(entry.value, entries.at(-1)?.value));
+      this.replaced = [...this.replaced, ...older.filter((entry) => !this.ended.has(entry.on))];
+      for (const entry of older) this.ended.add(entry.on);
     }
+    for (const { on } of overlap?.lasting ?? []) this.ended.add(on);
   }
 
   /** Takes the steps that are due. None can stand between two steps or recorded inputs of one instant, so they follow the last. */
@@ -104,6 +113,7 @@ export class ImpliedEnds {
     for (const id of leftDown)
       if (!run.world.isUp(id) && (world.processes[id]?.incarnation ?? 0) > 0) this.take({ start: id });
     leftDown.clear();
+    this.firstVerbs.clear();
   }
 
   /** Whether an ended entry makes a difference. While a newer fault hides it, a step that ends both would. */
@@ -158,16 +168,14 @@ export class ImpliedEnds {
     const unfolded = unlessThrown(ScenarioError, () => resolveSteps([step, ...this.context], this.cast));
     if (!unfolded) return false;
     this.steps.push(step);
-    // The final expectations are judged, and a server that starts looks names up, before a step with `behind` can happen.
-    const { nowUs, processes } = kernelOf(run.world);
-    const isEarly =
-      nowUs === this.judgedUs ||
-      ('restoreName' in action && processes.some((server) => server?.startedUs === nowUs));
+    // The final expectations are judged, and the other ends of the instant happen, before a step with `behind` can happen.
+    const isEarly = run.world.nowUs === this.judgedUs || this.firstVerbs.has(verbOf(step));
     const early = changed(step, { behind: undefined });
     if (isEarly && !this.story.steps.some((other) => equalValues(other, early))) this.early.push(early);
     for (const { step: planned, isEnd, path } of unfolded.steps) {
       if (path[1] !== 0 || planned.action.do !== 'fault') continue;
       this.sources.set(planned.action.fault, source);
+      if (source && !isEnd) this.begunAgain.add(planned.action.fault);
       if (isEnd) run.addSteps([planned]);
       else run.inject(planned.action.fault);
     }

@@ -16,7 +16,11 @@ import { resolveScenario } from '../../story/resolve/resolve.ts';
 import { hasOpenEnd } from '../../story/resolve/resolveListed.ts';
 import { isWritten } from '../../story/shape/checkScenario.ts';
 import { duration } from '../../text/format.ts';
-import { endAheadOf, isProcedure, unwatched } from '../steadyEnd.ts';
+import { effectsProperty } from '../account/effects.ts';
+import { stopInLoop } from '../account/loop.ts';
+import { judgesOf } from '../expectations/judges.ts';
+import { runWith } from '../runWith.ts';
+import { endAheadOf, isProcedure } from '../steadyEnd.ts';
 import { withIdleCopies } from '../written/idleCopies.ts';
 import { type OldEffects, watchEffects } from './effects.ts';
 import { ImpliedEnds } from './impliedEnds.ts';
@@ -101,9 +105,7 @@ function withOldRules(story: Scenario, keeps: Kept): Scenario {
   // A fault that was begun again may have its effect only then.
   const again = new Set(added.flatMap((step) => originOf(step)?.index ?? []));
   const whole = withIdleCopies({ ...latest, steps: [...optional(latest.steps, again), ...added] });
-  const excused = new Set([...again, ...counted]);
-  const shown = idle.filter((step) => !excused.has(originOf(step)?.index));
-  return withEndOf(story, { ...whole, steps: [...optional(whole.steps, counted), ...shown] });
+  return withEndOf(story, { ...whole, steps: [...optional(whole.steps, counted), ...idle] });
 }
 
 /** @param indices - Of written steps. */
@@ -118,14 +120,15 @@ function rewritten(story: Scenario): OldEffects & { latest: Scenario; added: rea
   if (next !== null) return rewritten(next);
   if (isShared && !equalValues(firings, played(story, resolved, zab).firings))
     return rewritten(withFirings(story, resolved, run, firings));
-  const { idle, counted } = effects();
-  return { latest: story, added: ends.steps, idle, counted: new Set([...counted, ...ends.takenOver]) };
+  return { latest: story, added: ends.steps, ...effects() };
 }
 
 function played(story: Scenario, resolved: ResolvedScenario, protocol: typeof countingLate) {
-  const run = Object.assign(unwatched(resolved, protocol), { eventsMax: EVENTS_MAX });
-  const effects = watchEffects(resolved, run);
+  const { judge } = judgesOf(resolved.run);
+  const run = runWith([effectsProperty], resolved, { protocol, isIncomparable: true }, { judge }, stopInLoop);
+  run.eventsMax = EVENTS_MAX;
   const ends = new ImpliedEnds(story, resolved, run);
+  const effects = watchEffects(resolved, run, ends);
   const rewrites = rewritesOf(story, resolved);
   const firings: Firing[] = [];
   let next = null as Scenario | null;

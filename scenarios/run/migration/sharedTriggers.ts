@@ -13,6 +13,7 @@ import { clientProcess } from '../../story/resolve/servers.ts';
 import { writeTrigger } from '../../story/syntax/triggerText.ts';
 import { duration } from '../../text/format.ts';
 import type { RunParts, ZabRun } from '../runWith.ts';
+import { withoutEffect } from './effects.ts';
 
 /** No run has as many requests. */
 const NEVER = 9_999_999;
@@ -62,10 +63,15 @@ export function withFirings(
       ({ trigger, atUs }) => trigger === text && atUs >= (run.firstTakenUs(planned) ?? Infinity),
     );
     const instantsUs = [...new Set(own.map(({ atUs }) => atUs))].slice(0, run.timesTaken(planned));
-    for (const { client, atUs } of own.filter((firing) => instantsUs.includes(firing.atUs))) {
-      const on = writeTrigger({ ...pattern, nth: 1, by: client - beforeClients });
-      added.push(stepOf({ at: duration(atUs - 1) }, { ...actionIn(step), on, optional: true }));
-    }
+    for (const atUs of instantsUs)
+      for (const [place, { client }] of own.filter((firing) => firing.atUs === atUs).entries()) {
+        const on = writeTrigger({ ...pattern, nth: 1, by: client - beforeClients });
+        // With `for`, a role kept its server, so a second stop found it down.
+        const isInVain = place > 0 && 'for' in step && ('kill' in step || 'powerOff' in step);
+        const copy = stepOf({ at: duration(atUs - 1) }, { ...actionIn(step), on });
+        if (!isInVain) added.push(copy);
+        else if (step.optional !== true) added.push(withoutEffect(step, resolved));
+      }
     return changed(step, { on: writeTrigger({ ...pattern, nth: NEVER, by: 1 }), optional: true });
   });
   return { ...story, steps: [...steps, ...added] };

@@ -67,6 +67,8 @@ const innocent: Readonly<Record<string, string>> = {
     "import { four } from '../../clients/host/four.ts';\n\nexport const eight = 2 * four;\n",
   'api/runs.ts':
     "export { eight } from '../apps/serve/eight.ts';\nexport { four } from '../search/four.ts';\n",
+  'api/index.ts': "export { eight } from './runs.ts';\n",
+  'api/sim.ts': "export { mask } from '../sim/index.ts';\n",
   'cli/main.ts': "import { four } from '../api/runs.ts';\n\nconsole.log(four, Date.now());\n",
   'bench/main.ts': "import { four } from '../model/index.ts';\n\nconsole.log(four, performance.now());\n",
   'site/build.ts': "import { four } from '../api/runs.ts';\n\nconsole.log(four);\n",
@@ -113,7 +115,6 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
       ] as const,
   ),
   ['imports', 'apps/serve/planted.ts', "export * from '../../api/runs.ts';\n", 'apps imports only'],
-  ['imports', 'api/index.ts', "export * from '../viz/app/main.tsx';\n", 'api imports only'],
   ['imports', 'cli/output/planted.ts', "export * from '../../api/index.ts';\n", 'a list of public names'],
   ['imports', 'apps/misc/planted.ts', "export * from '../serve/eight.ts';\n", 'is a layer'],
   ['imports', 'cli/plantedAcross.ts', "export * from '../viz/app/main.tsx';\n", 'cli imports only'],

@@ -188,7 +188,10 @@ const forbidden: IForbiddenRuleType[] = [
   {
     name: 'only scenarios/story/syntax/yaml imports yaml',
     severity: 'error',
-    from: { pathNot: '^(scenarios/story/syntax/yaml/|tools/(build/stories|generate/pins/recordRelease)\\.mjs$|test/)' },
+    from: {
+      pathNot:
+        '^(scenarios/story/syntax/yaml/|tools/(build/stories|generate/pins/recordRelease)\\.mjs$|test/)',
+    },
     to: { path: '(^|/)node_modules/yaml/' },
   },
   // Client code may use `await`, so nothing that a world can call may reach it: it could not be forked.

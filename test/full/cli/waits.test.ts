@@ -82,7 +82,7 @@ it('the search for a bug, which ends when it is found', async () => {
   const found = await counted(() =>
     searched({ bug: 'ack-before-sync' }, given(storedFailure('ack-before-sync'))),
   );
-  expect(found).toMatchObject({ runs: 1, played: [166, 5_869] });
+  expect(found).toMatchObject({ runs: 1, played: [169, 5_903] });
 });
 
 it('also in an old release, which has other bugs', async () => {

@@ -81,7 +81,7 @@ export const searchOptions = {
   set: ensembleOptions.set,
   do: {
     ...storyOptions.do,
-    text: `${storyOptions.do.text}. Each run has these steps; without a file, they follow the start of the servers. Not for client programs. With --exec, they replace the search, and TIME is optional`,
+    text: 'add a fault or a request to each run (repeatable), as in "10s kill leader"; see "zablab help run". Without a file, the steps follow the start of the servers. Not for client programs. With --exec, they replace the search, and TIME is optional',
     inputs: ['story', 'command'],
   },
   seed: {

@@ -256,7 +256,7 @@ const rules: Readonly<Record<Release, ReleaseRules>> = {
   '3.9.3': of393,
   '3.9.4': of394,
   '3.9.5': of39,
-  '3.10.0': { ...of39, name: '3.10.0' },
+  '3.10.0': { ...of39, name: '3.10.0', listsSecurePorts: true },
 };
 
 export const rulesOf = (release: Release): ReleaseRules => rules[release];

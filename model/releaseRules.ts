@@ -176,4 +176,6 @@ export interface ReleaseRules {
   readonly replayNeedsParent: boolean;
   /** Whether a server that writes a snapshot can neither end its role and close its learners, nor read on after the leader's answer to a `sync` (3.9.0 to 3.9.3; ZOOKEEPER-4858). */
   readonly snapshotHoldsLock: boolean;
+  /** Whether the line of a server may name a secure client port (ZOOKEEPER-4276; 3.10.0). */
+  readonly listsSecurePorts?: true;
 }

@@ -13,7 +13,7 @@ import { duration } from '../text/format.ts';
 import { DEAD_CONNECTION_US } from './account/leaderless.ts';
 import { servingServers } from './outages/service.ts';
 import { judgesOf } from './expectations/judges.ts';
-import { type RunParts, runWith, type ZabRun } from './runWith.ts';
+import { runWith, type ZabRun } from './runWith.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 import { caught, throws } from '../../sim/data/thrown.ts';
 import { changed } from '../story/parts.ts';
@@ -109,9 +109,9 @@ export function endAheadOf(run: ZabRun): End {
   return { untilUs: changedUs === fromUs ? fromUs : changedUs + STEP_US, isSteady: true };
 }
 
-export function unwatched(scenario: ResolvedScenario, protocol: RunParts['protocol'] = zab): ZabRun {
+function unwatched(scenario: ResolvedScenario): ZabRun {
   const { judge } = judgesOf(scenario.run);
-  return runWith([], scenario, { protocol, isIncomparable: true }, { judge }, stopInLoop);
+  return runWith([], scenario, { protocol: zab, isIncomparable: true }, { judge }, stopInLoop);
 }
 
 /** Only a run shows when a wait ends, or the outage of a slow start. */

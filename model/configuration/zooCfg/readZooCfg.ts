@@ -7,7 +7,6 @@
  * Source: `QuorumPeerConfig.parse`, `QuorumPeerMain.initializeAndRun`.
  */
 import { DEFAULT_RELEASE, rulesOf } from '../../release.ts';
-import { serviceRulesOf } from '../../znodes/requests/serviceRules.ts';
 import { trim } from './javaText.ts';
 import { checkMembers } from './checkMembers.ts';
 import { checkServer, type OneServer } from './checkServer.ts';
@@ -133,7 +132,7 @@ function readAllMembers(
     file,
     isMultiAddress: jvm['zookeeper.multiAddress.enabled']?.toLowerCase() === 'true',
     hasOracle: oraclePath !== null,
-    takesSecurePort: serviceRulesOf(release).listsSecurePorts === true,
+    takesSecurePort: rulesOf(release).listsSecurePorts === true,
   } as const;
   if (path !== null && dynamic === undefined) {
     findings.error(noServersAt, 'zooCfg.fileMissing', { path });

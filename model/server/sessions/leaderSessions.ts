@@ -90,10 +90,9 @@ function settingsForReconfig(self: Server): ServiceSettings {
   );
   const { membership: active, standaloneEnabled, variants } = config;
   const synced = [...new Set([id, ...followers.map(({ sid }) => sid)])];
-  const settings = settingsOf(self);
-  const takesSecurePort = settings.rules.listsSecurePorts === true;
+  const takesSecurePort = self.release.listsSecurePorts === true;
   return {
-    ...settings,
+    ...settingsOf(self),
     leader: { active, seen: reconfig.seen, synced, standaloneEnabled, takesSecurePort, variants },
   };
 }

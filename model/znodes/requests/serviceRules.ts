@@ -58,8 +58,6 @@ export interface ServiceRules {
   readonly missedEventsNeedRead?: true;
   /** How many parts a `multiRead` may have (CVE-2026-100302; 3.8.8, 3.9.7). */
   readonly multiReadPartsMax?: number;
-  /** Whether the line of a server may name a secure client port (ZOOKEEPER-4276; 3.10.0). */
-  readonly listsSecurePorts?: true;
 }
 
 const of395: ServiceRules = {
@@ -90,7 +88,6 @@ const of3100: ServiceRules = {
   heedsPendingAcl: true,
   missedEventsNeedRead: true,
   multiReadPartsMax: 1_000,
-  listsSecurePorts: true,
 };
 
 const of393: ServiceRules = { ...of395, ipv6: false };

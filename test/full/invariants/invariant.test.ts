@@ -206,7 +206,7 @@ describe('a canary', () => {
       "write `violated: 'proposals are synced before their ACK'`",
       { violated: true, story: buggy, claim: noObserver },
     ],
-    ['held', { violated: 'acknowledged is synced', story: buggy, claim: noObserver }],
+    ['held', { violated: 'proposals are synced before their ACK', story: buggy, claim: noObserver }],
     ['refused with NONODE', { violated: true, story: refused, claim: always(({ atMs }) => atMs < 2_000) }],
   ])('%s: %#', async (text, options) => {
     const printed = await failureOf('canary', { ...options, runs: 1 });

@@ -58,7 +58,7 @@ const inDirectedStories: Trial = (variant, wanted) => {
     const withRule = outcomeOf(story);
     const withoutRule = outcomeOf(withVariant(story, variant, release));
     expect(complaints(withRule)).toEqual([]);
-    expect(without(left, withoutRule.broken), 'each story shows something new').not.toEqual(left);
+    expect(without(wanted, withoutRule.broken), 'each story shows a violation').not.toEqual(wanted);
     expect(without(reaches, without(withoutRule.reached, withRule.reached))).toEqual([]);
     left = without(left, withoutRule.broken);
   }

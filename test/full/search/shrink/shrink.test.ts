@@ -75,7 +75,7 @@ describe('a crowded story', () => {
     const { ensemble, network, disk, handOver, seed } = result.story;
     expect(ensemble).toEqual({ servers: 3, variants: ['ZOOKEEPER-1154'] });
     expect({ network, disk, handOver, seed }).toEqual({
-      network: { latency: '1ms' },
+      network: { latency: '1ms', partitions: 'stall' },
       disk: { sync: '1ms' },
     });
   });

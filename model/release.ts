@@ -2,7 +2,7 @@
 import { type Release, type ReleaseRules, releases } from './releaseRules.ts';
 
 export { type Release, type ReleaseRules, releases };
-export const DEFAULT_RELEASE: Release = '3.9.5';
+export const DEFAULT_RELEASE: Release = '3.10.0';
 
 const of39: ReleaseRules = {
   name: '3.9.5',

@@ -31,7 +31,7 @@ export function profileSubject(
   const plain = modelSubject(options, playing);
   const model = find === undefined ? plain : aimedAt(plain, find, { ...anyFaults, limits: options });
   if (options.profile !== 'all') return model;
-  const hasBugs = options.bugs === 'as-released' || (options.variants ?? []).length > 0;
+  const hasBugs = options.bugs !== 'fixed' || (options.variants ?? []).length > 0;
   const share =
     find === 'split-brain' ? (hasBugs ? 'first' : 'most') : find === 'lost-write' ? 'early' : 'some';
   const guide = { space: modelSpace(options, find), events: GUIDED_EVENTS, find, share } as const;

@@ -18,8 +18,8 @@ export const ensembleOptions = {
   ),
   bugs: valued(
     'MODE',
-    'as-released',
-    '"as-released" simulates the open bugs of ZooKeeper. "fixed" simulates fixes for them',
+    'fixed',
+    `"fixed" adds zablab's fixes of the open bugs to the release; "as-released" does not (default: as in the story, or as-released)`,
     { determines: 'run' },
   ),
   seed: valued('S', '2', 'seed of all random decisions (1 to 64 characters)', { determines: 'run' }),

@@ -1,4 +1,4 @@
-/** What the output says about a release: which open bugs the model has fixed, and the known bug behind a violation. */
+/** What the output says about a release: whether it has zablab's fixes, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
 import type { StartArgument } from '../../model/configuration/configuration.ts';
 import { isSpared, originOf } from '../../model/bugs/affected.ts';
@@ -6,6 +6,7 @@ import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/neare
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { historyText, mistakeText, shortBugText } from '../../scenarios/text/bugs.ts';
+import { list } from '../../scenarios/text/format.ts';
 import type { Context } from '../terminal/context.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { unbroken } from '../terminal/width.ts';
@@ -16,11 +17,10 @@ import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { withEnsemble } from '../../scenarios/story/parts.ts';
 
 export const english = {
-  'release.fixed': () => 'open bugs switched off',
-  'release.othersFixed': () => 'other open bugs switched off',
-  'release.shipped': () => 'open bugs on',
-  'release.tested': (p: { releases: readonly string[]; bugs: string; fixes: readonly string[] }) =>
-    `ZooKeeper ${p.releases.join(' and ')}, ${p.bugs}${p.fixes.length === 0 ? '' : ` (fixes: ${p.fixes.join(', ')})`}`,
+  'release.fixed': (p: { release: string }) => `${p.release} with zablab's fixes`,
+  'release.othersFixed': (p: { release: string }) => `${p.release} with zablab's fixes of the other bugs`,
+  'release.tested': (p: { releases: string; fixes: readonly string[] }) =>
+    `ZooKeeper ${p.releases}${p.fixes.length === 0 ? '' : ` (fixes: ${p.fixes.join(', ')})`}`,
   'release.spared': (p: { own: string; modelled: string; bug: string }) =>
     `none in ${p.own}: the model ran ${p.modelled} in its place, where the cause is ${p.bug}`,
   'release.ofStory': (p: { name: string; history: string }) => `${p.name}: ${p.history}`,
@@ -36,21 +36,19 @@ export const english = {
 
 const releaseMessage = messagesOf(english, chinese);
 
-/** @returns A part of a heading, "open bugs switched off"; none if the run has the release as it is. */
-export function openBugsFixedTexts(
+/** @returns "3.10.0 with zablab's fixes", or only the release if the run has it as it was shipped. */
+export function withFixesText(
+  release: string,
   { bugs, variants }: { readonly bugs?: EnsembleConfig['bugs']; readonly variants: readonly string[] },
   context: Context,
-): readonly string[] {
+): string {
   const fixed = bugs === 'as-released' ? [] : openBugs.filter((bug) => !variants.includes(bug));
-  if (fixed.length === 0) return [];
+  if (fixed.length === 0) return release;
   const id = fixed.length === openBugs.length ? 'release.fixed' : 'release.othersFixed';
-  return [unbroken(context.text(releaseMessage(id)))];
+  return context.text(releaseMessage(id, { release }));
 }
 
-export const openBugsText = (ensemble: Parameters<typeof openBugsFixedTexts>[0], context: Context): string =>
-  openBugsFixedTexts(ensemble, context)[0] ?? unbroken(context.text(releaseMessage('release.shipped')));
-
-/** @returns What a pass has tested: "ZooKeeper 3.8.4 and 3.9.5, open bugs on". */
+/** @returns What a pass has tested: "ZooKeeper 3.8.4 and 3.10.0". */
 export function testedText(story: Scenario, context: Context): string {
   const { fixes = [] } = story.ensemble;
   const { run, standIns = [] } = resolveScenario(withEnsemble(story, { fixes: undefined }));
@@ -60,8 +58,8 @@ export function testedText(story: Scenario, context: Context): string {
       ? release
       : standIn.map((one) => context.text(releaseMessage('release.standIn', one)));
   });
-  const bugs = openBugsText(run.ensemble, context).replaceAll(/\s/g, ' ');
-  return context.text(releaseMessage('release.tested', { releases: [...new Set(own)], bugs, fixes }));
+  const releases = withFixesText(list([...new Set(own)], context.language), run.ensemble, context);
+  return context.text(releaseMessage('release.tested', { releases, fixes }));
 }
 
 /** @returns Parts of a heading, such as "reconfigEnabled=true". */
@@ -81,21 +79,17 @@ export function releaseText(
   return [...(isOfEnsemble ? [] : [release]), ...texts].join(' · ');
 }
 
-/** @returns "3 servers · ZooKeeper 3.9.5 · tickTime 2000 ms · open bugs switched off". */
+/** @returns "3 servers · ZooKeeper 3.10.0 · tickTime 2000 ms". */
 export function ensembleText(
   ensemble: EnsembleConfig,
   context: Context,
   { assumed, standIns }: Pick<ResolvedScenario, 'assumed' | 'standIns'> = {},
 ): string {
   const { servers, tickTime } = ensemble;
-  const release = releaseText(ensemble.release, standIns, context);
+  const release = withFixesText(releaseText(ensemble.release, standIns, context), ensemble, context);
   const observers = servers.filter(({ role }) => role === 'observer').length;
   const params = { servers: servers.length, observers, release, tickTime };
-  return [
-    context.text({ id: 'run.ensemble', params }),
-    ...assumedTexts(assumed),
-    ...openBugsFixedTexts(ensemble, context),
-  ].join(' · ');
+  return [context.text({ id: 'run.ensemble', params }), ...assumedTexts(assumed)].join(' · ');
 }
 
 /** @returns Where `members` leaves a server alone, which the model runs as a quorum of one. */

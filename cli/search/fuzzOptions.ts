@@ -15,6 +15,7 @@ import { unknownRelease } from '../../scenarios/story/words/wordProblem.ts';
 import { drawStory } from '../../search/fuzz/drawStory.ts';
 import { isMixed, type ProfileName } from '../../search/fuzz/swarmSettings.ts';
 import { type StandIn, standInFor } from '../../scenarios/story/resolve/standIns.ts';
+import { DEFAULT_BUGS } from '../../scenarios/story/resolve/bugMode.ts';
 import { drawSwarm, type FuzzOptions, optionsOfBug } from '../../search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf } from '../files/changes.ts';
@@ -98,10 +99,9 @@ const SERVERS_MAX = 9;
 
 /**
  * What the searches of the model and of a file read alike.
- * @param namesRelease - The user has chosen the release, by an option or a file.
  * @throws InputError about the first wrong option.
  */
-export function readSearch(typed: CampaignOptions, namesRelease: boolean) {
+export function readSearch(typed: CampaignOptions) {
   const given = valuesOf(searchOptions, typed);
   const { bug = null, find = null, set: settings = [], full, seed = '1' } = given;
   const isEach = given.runs === 'all';
@@ -124,8 +124,6 @@ export function readSearch(typed: CampaignOptions, namesRelease: boolean) {
       ...(full === true && { isFull: true }),
       ...(typed.accept !== undefined && { accept: acceptedBugs(typed.accept) }),
     },
-    /** A harm is sought in the software that the user runs, unless the user says which bugs it has. */
-    usualBugs: (find !== null || isEach) && namesRelease ? ('as-released' as const) : null,
     words: (profile?: string) => [
       ...wordsFor('run', searchOptions, { ...typed, profile, bug: bug?.name, seed }),
       ...wordsFor('search', searchOptions, { accept: typed.accept, runs: isEach ? 'all' : undefined }),
@@ -136,7 +134,7 @@ export function readSearch(typed: CampaignOptions, namesRelease: boolean) {
 /** A search of the model. @throws InputError about the first wrong option. */
 export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const typed = forGeneratedStory(options);
-  const { bug, find, settings, search, ...given } = readSearch(typed, typed.release !== undefined);
+  const { bug, find, settings, search, ...given } = readSearch(typed);
   // `all` mixes the searches. A single one belongs to a named profile.
   const profile = given.profile ?? (search === undefined ? 'all' : (bug?.profile ?? 'writes'));
   if (search !== undefined && isMixed(profile)) throw conflict(`--profile ${profile}`, '--search');
@@ -148,7 +146,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const release = typed.release === undefined ? bug?.release : releaseOf(typed.release);
   const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
   requireForEveryRun(settings);
-  const bugs = typed.bugs === undefined ? given.usualBugs : oneOf(bugModes)(typed.bugs, '--bugs');
+  const bugs = typed.bugs === undefined ? null : oneOf(bugModes)(typed.bugs, '--bugs');
   const ofBug = isMixed(profile) && bug !== null ? optionsOfBug(bug) : null;
   const variants = ofBug?.variants ?? bug?.variants ?? [];
   const drawn: Omit<FuzzOptions, 'profile'> = {
@@ -161,8 +159,8 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
     ...given.passed,
   };
   const isLimited = ['runs', 'for', 'only', 'shard', 'results', 'queue'].some((key) => key in typed);
-  // A setting or an open bug may cause a failure, too.
-  const isAlone = settings.length === 0 && bugs !== 'as-released';
+  // A setting may cause a failure, too.
+  const isAlone = settings.length === 0;
   const endsAtBug = profile === 'all' && find === null && isAlone && !isLimited && bug?.name;
   return {
     ...limitsOf(typed),
@@ -175,7 +173,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
     bug,
     release: release ?? DEFAULT_RELEASE,
     standIns: standInFor(typed.release as NamedRelease | undefined, ['ensemble', 'release']),
-    bugs: bugs ?? 'fixed',
+    bugs: bugs ?? DEFAULT_BUGS,
     variants,
     settings,
     servers,

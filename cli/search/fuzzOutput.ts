@@ -11,7 +11,7 @@ import type { FuzzSetting } from './fuzzOptions.ts';
 import { ratesOf, ratesOfCpu } from './fuzzProgress.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import type { Paint } from '../terminal/paint.ts';
-import { assumedTexts, openBugsText, releaseText } from '../output/releaseText.ts';
+import { assumedTexts, releaseText, withFixesText } from '../output/releaseText.ts';
 import type { Layout } from '../output/report/text.ts';
 import { acceptedTexts, briefJudgedTexts, judgedTexts } from '../output/report/judgedRuns.ts';
 import { recordMessage } from '../output/report/texts.ts';
@@ -42,7 +42,7 @@ export function headingLines(
     find !== null && isDetailed ? context.text(guidedMessage('guided.heading', { harm: find })) : null,
     profile === null ? file : context.text({ id: 'fuzz.profile', params: { profile } }),
     bug && context.text({ id: 'fuzz.bug', params: bug }),
-    `ZooKeeper ${releaseText(release, setting.standIns, context)}`,
+    `ZooKeeper ${withFixesText(releaseText(release, setting.standIns, context), setting, context)}`,
     servers === null || (story !== null && !isDetailed)
       ? null
       : context.text({ id: 'fuzz.servers', params: { servers } }),
@@ -51,7 +51,6 @@ export function headingLines(
     ...settings,
     ...(setting.addedSteps ?? []),
     ...assumedTexts(setting.assumed),
-    openBugsText(setting, context),
   ].flatMap((part) => (part === null ? [] : [oneLine(part)]));
   const expects =
     story !== null && 'isAdapted' in setting.options && !isPlainStory(story) && hasExpectations(story);

@@ -19,6 +19,7 @@ import { drawRareSettings } from './drawRareSettings.ts';
 import { changesMembers, drawMembers } from './drawMembers.ts';
 import { drawParts, upTo } from './drawParts.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import { DEFAULT_BUGS } from '../../scenarios/story/resolve/bugMode.ts';
 import { type DisturbanceName, disturbancesOf } from './disturbances/disturbances.ts';
 import type { ProfileName, SwarmSettings, SearchName } from './swarmSettings.ts';
 import { drawHalfway } from './drawHalfway.ts';
@@ -35,7 +36,7 @@ export interface FuzzOptions {
   readonly isAlsoInNewest?: boolean;
   /** Bugs that every run has. */
   readonly variants?: readonly string[];
-  /** Whether the bugs that are open in every release are fixed, so that a violated property is news. They are by default. */
+  /** `fixed`: with zablab's fixes of the bugs that are still open. By default each run has its release as it was shipped. */
   readonly bugs?: BugMode;
   /** How faults are drawn: `swarm` by default. The profiles `all` and `reconfig` mix the ways, and refuse it. */
   readonly search?: SearchName;
@@ -65,7 +66,7 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
 /** Each schedule keeps some of these values, and replaces the others. */
 function drawBasics(options: FuzzOptions, seed: string): Swarm {
   const choices = new RandomChoices(seed, 'swarm');
-  const { profile, variants = [], bugs = 'fixed' } = options;
+  const { profile, variants = [], bugs = DEFAULT_BUGS } = options;
   const servers = options.servers ?? choices.pick([3, 3, 3, 3, 4, 5, 5, 7]);
   const observers = choices.chance(25) ? choices.between(1, 2) : 0;
   const hierarchy = servers > 2 && choices.chance(12) ? drawHierarchy(choices, upTo(servers)) : null;

@@ -9,6 +9,7 @@ import { anyFaults, disturbWithAnyVerb } from './anyFaults.ts';
 import { QUIET_US, startOf } from './branch.ts';
 import type { SpaceOfRuns } from './guidedSearch.ts';
 import { establishedLeader } from '../../scenarios/run/serverFacts.ts';
+import { DEFAULT_BUGS } from '../../scenarios/story/resolve/bugMode.ts';
 import { upTo } from '../fuzz/drawParts.ts';
 import type { FaultLimits } from '../faultLimits.ts';
 
@@ -29,7 +30,7 @@ const CONSTANT_PERCENT_FOR_SPLIT_BRAIN = 90;
 
 function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string, find: HarmName | undefined): Scenario {
   const choices = new RandomChoices(seed, 'root');
-  const { variants = [], bugs = 'fixed', settings } = options;
+  const { variants = [], bugs = DEFAULT_BUGS, settings } = options;
   const release = releaseOf(options, seed);
   const changes = rulesOf(release).knowsReconfig && choices.chance(80);
   // In a small ensemble a fault hits the right server more often, and an election has fewer events. Two leaders need more servers.

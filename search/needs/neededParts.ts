@@ -16,7 +16,6 @@ import { expiryIn, playedUntil, quorumAt, refusalsIn, type RunFact, stepText } f
 import { groupBy } from '../../sim/data/groupBy.ts';
 import { originOf } from '../../scenarios/story/origin.ts';
 import { isProcedure, withProcedureEnd } from '../../scenarios/run/steadyEnd.ts';
-import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
 
 export type Trial = readonly [part: string, without: (story: Scenario) => Scenario];
 export type Judge = Replay<Scenario, Replayed | Promise<Replayed>>;
@@ -104,12 +103,7 @@ function withoutSettings(story: Scenario): readonly Trial[] {
       .map(
         ([key, value]): Trial => [
           `${key}: ${JSON.stringify(value).replaceAll('"', '')}`,
-          // A story without a release would lose its open bugs, too.
-          (one) =>
-            changed(
-              withEnsemble(one, { [key]: undefined }),
-              key === 'release' ? { bugs: bugModeOf(one) } : {},
-            ),
+          (one) => withEnsemble(one, { [key]: undefined }),
         ],
       ),
   ];

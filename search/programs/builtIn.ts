@@ -8,6 +8,7 @@ import type { Entry } from '../../scenarios/run/account/account.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
+import { DEFAULT_BUGS } from '../../scenarios/story/resolve/bugMode.ts';
 import { type FuzzOptions, releaseOf } from '../fuzz/swarm.ts';
 import type { Drawn, Subject } from '../subject.ts';
 import { drawFaults, seedOfAllKinds } from './drawFaults.ts';
@@ -33,7 +34,7 @@ const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
 export const GUARANTEE = 'guarantee: ';
 
 function drawProgram(options: ClientsOptions, seed: string): Drawn {
-  const { servers, release, variants, settings, bugs = 'fixed' } = options;
+  const { servers, release, variants, settings, bugs = DEFAULT_BUGS } = options;
   const drawn = drawFaults(seed, servers ?? new RandomChoices(seed, 'servers').pick([3, 3, 3, 5]), options);
   const ensemble = {
     ...drawn.ensemble,

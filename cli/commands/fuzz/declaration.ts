@@ -32,7 +32,7 @@ export const fuzzCommand = {
     'zablab fuzz --do "10s pause leader for 60s"': 'add random faults to this step',
     'zablab fuzz lock.ts': 'fuzz your client program or invariant',
     'zablab fuzz --exec "pytest test_lock.py"': 'test client code in any language',
-    'zablab fuzz --find split-brain --bugs as-released': `find a split brain that ZooKeeper ${DEFAULT_RELEASE} allows`,
+    'zablab fuzz --find split-brain': `find a split brain that ZooKeeper ${DEFAULT_RELEASE} allows`,
     'zablab fuzz --profile split-brain --for 60s': 'fuzz with network partitions for one minute',
     'zablab fuzz --bug ZOOKEEPER-4643': 'find a known bug, in a release that has it',
     'zablab fuzz --release 3.5.9': 'search an old release',

@@ -6,7 +6,7 @@ import { failedOrUnchecked } from '../../../clients/host/judge.ts';
 import { withSpare } from '../../../apps/serve/members.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import { openBugsFixedTexts, releaseText } from '../../output/releaseText.ts';
+import { releaseText, withFixesText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { judgeOf, liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
@@ -134,12 +134,9 @@ function welcome(
 ): string {
   if (resolved === null) return context.text({ id: 'shell.welcomeReal', params: { server: connect } });
   const { ensemble } = resolved.run;
-  const asides = openBugsFixedTexts(ensemble, context).map((text) =>
-    context.text({ id: 'text.aside', params: { text } }),
-  );
   const params = {
     servers: ensemble.servers.length,
-    release: releaseText(ensemble.release, resolved.standIns, context) + asides.join(''),
+    release: withFixesText(releaseText(ensemble.release, resolved.standIns, context), ensemble, context),
   };
   return context.text({ id: 'shell.welcomeSimulated', params });
 }

@@ -83,9 +83,9 @@ export class TestReport {
 
   /** Call it with each story that the test runs. */
   noteStory(story: Scenario): void {
-    const { release, bugs, fixes, variants } = story.ensemble;
+    const { release, fixes, variants } = story.ensemble;
     // Hundreds of drawn stories have the same.
-    const key = JSON.stringify([release, bugs ?? story.bugs, fixes, variants, bugModeOf(story)]);
+    const key = JSON.stringify([release, fixes, variants, bugModeOf(story)]);
     if (!this.tested.has(key)) this.tested.set(key, testedText(story, this.context));
   }
 

@@ -2,11 +2,10 @@ import type { Translation } from '../../../scenarios/text/catalogue.ts';
 import type { english } from '../releaseText.ts';
 
 export const chinese: Translation<typeof english> = {
-  'release.fixed': () => '模型已排除未修复的缺陷',
-  'release.othersFixed': () => '模型已排除其余未修复的缺陷',
-  'release.shipped': () => '含未修复的缺陷',
+  'release.fixed': (p) => `${p.release}（含 zablab 的修复）`,
+  'release.othersFixed': (p) => `${p.release}（含 zablab 的修复，所注入的缺陷除外）`,
   'release.tested': (p) =>
-    `ZooKeeper ${p.releases.join(' 和 ')}，${p.bugs}${p.fixes.length === 0 ? '' : `（fixes: ${p.fixes.join(', ')}）`}`,
+    `ZooKeeper ${p.releases}${p.fixes.length === 0 ? '' : `（fixes: ${p.fixes.join(', ')}）`}`,
   'release.spared': (p) => `${p.own} 没有：模型用 ${p.modelled} 代替它运行，在那个版本中原因是 ${p.bug}`,
   'release.ofStory': (p) => `${p.name}：${p.history}`,
   'release.stillOn': (p) =>

@@ -11,6 +11,7 @@ answer:
     then it closes its clients, and does not serve until it finds the leader again.
   zh-CN: 投票者照常工作，不发生选举。观察者在最长 syncLimit × tickTime 内用旧数据应答读请求；然后它断开客户端，在重新找到领导者之前不再服务。
 source: Observer.observeLeader; ZooKeeper Observers
+bugs: fixed
 ensemble: { servers: 4, observers: [4] }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
     Observers do not help when voters fail: with 1 and 3 down, no server can lead.
   zh-CN: 这里两票就够：只计算三台有投票权的服务器，领导者把每次提交通知观察者（INFORM）。有投票权的服务器故障时，观察者帮不上忙：1 和 3 停止后，没有服务器能领导。
 source: QuorumPeer.LearnerType.OBSERVER; Leader.inform, Observer.processPacket
+bugs: fixed
 ensemble: { servers: 5, observers: [4, 5], tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

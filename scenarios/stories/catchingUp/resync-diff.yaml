@@ -11,6 +11,7 @@ answer:
   zh-CN: 它只收到所缺的三个事务（DIFF）。磁盘上已有的内容都保留。
 source: 'LearnerHandler.syncFollower: between minCommittedLog and maxCommittedLog; ZKDatabase.addCommittedProposal'
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

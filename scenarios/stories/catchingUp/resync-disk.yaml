@@ -12,6 +12,7 @@ answer:
     only those (DIFF).
   zh-CN: 不必：3 磁盘上的日志比内存中的更久远。它从磁盘读出所缺的事务，只发送这些（DIFF）。
 source: LearnerHandler.syncFollower, ZKDatabase.getProposalsFromTxnLog; ZOOKEEPER-1413
+bugs: fixed
 ensemble: { servers: [{ id: 1, log: 1.1-1.3 }, { id: 2, log: 1.1-1.700 }, { id: 3, log: 1.1-1.700 }], tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -14,6 +14,7 @@ answer:
     memory.
   zh-CN: 它把全部数据作为一份快照发送（SNAP）。1 所缺的事务，比 3 保留在内存中的 500 个更早。
 source: LearnerHandler.syncFollower; DSN 2011, Phase 2
+bugs: fixed
 ensemble:
   servers: [{ id: 1, log: 1.1-1.3 }, { id: 2, log: 1.1-1.700 }, { id: 3, log: 1.1-1.700 }]
   tickTime: 500

@@ -16,6 +16,7 @@ answer:
 source: >-
   LearnerHandler.syncFollower: peerLastZxid above maxCommittedLog; Learner.syncWithLeader, ZKDatabase.truncateLog
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -14,6 +14,7 @@ answer:
     less data.
   zh-CN: 跟随者必须在 initLimit × tickTime 之内接收并保存快照，否则领导者会断开它。没有法定人数时领导者也会放弃，选举反复进行，直到某次同步按时完成。请调大 initLimit，或者减少数据量。
 source: Leader.waitForNewLeaderAck; Learner.syncWithLeader
+bugs: fixed
 ensemble:
   servers: [1, { id: 2, log: '1.1-1.600' }, { id: 3, log: '1.1-1.600' }]
   tickTime: 500

@@ -13,6 +13,7 @@ answer:
     resend of the others.
   zh-CN: 超过 6 秒，尽管三台都已连通。1 较差的选票得不到应答，而且每次都会推迟其他服务器的重发。
 source: FastLeaderElection.WorkerReceiver, lookForLeader; late-voter-unanswered in docs/reference/open-bugs.md
+bugs: fixed
 ensemble: { servers: 5, tickTime: 1000, initLimit: 8 }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

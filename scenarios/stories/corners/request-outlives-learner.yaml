@@ -11,6 +11,7 @@ answer:
     same.
   zh-CN: 会：领导者会提议队列中的所有写入。客户端失去了连接，/x 却照样写入了。
 source: LearnerHandler.run, Leader.submitLearnerRequest
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500 }
 network: { latency: 1ms }
 disk: { sync: 1ms }

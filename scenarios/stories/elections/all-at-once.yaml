@@ -12,6 +12,7 @@ answer:
     largest id.
   zh-CN: 五台同时启动，所以每台都在选举结束之前听说了 5。历史相同，而 5 的编号最大。
 source: FastLeaderElection.totalOrderPredicate; DSN 2011, Phases 0 to 2
+bugs: fixed
 ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

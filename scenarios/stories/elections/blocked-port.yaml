@@ -12,6 +12,7 @@ answer:
     down.
   zh-CN: 选票要经过选举端口，之后跟随者还要连接领导者的同步端口（2888）。请在所有服务器之间开放这两个端口，并确认没有服务器只监听 localhost。如果只是少数服务器停机，“Cannot open channel”并无害处。
 source: QuorumCnxManager.connectOne; Learner.connectToLeader
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, blockPort: [1, 2], port: election, refuse: true }

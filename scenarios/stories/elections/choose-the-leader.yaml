@@ -12,6 +12,7 @@ answer:
     logs. Observers and servers of weight 0 never lead.
   zh-CN: 没有设置可以指定领导者，更好的服务器加入时也不会接管。请重启领导者：其余服务器依次比较纪元、zxid 和 id，最好的胜出。所以请给首选服务器最大的 id，但它只在日志相同时起作用。观察者和权重为 0 的服务器从不领导。
 source: FastLeaderElection.totalOrderPredicate
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: [1, 2] }

@@ -13,6 +13,7 @@ answer:
     that far; 2 leads instead.
   zh-CN: 不是：只有选票还不够。法定人数拿到领导者的历史之后，它才可以为客户端服务；3 没有走到这一步，于是由 2 领导。
 source: 'DSN 2011, Phase 2: prospective and established leader; Leader.lead, waitForNewLeaderAck'
+bugs: fixed
 ensemble: { servers: 3, initLimit: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -12,6 +12,7 @@ answer:
     id. New servers differ only in their ids, so 3 leads.
   zh-CN: 每台服务器都投给自己所知的最佳候选者：先比纪元，再比 zxid，最后比编号。全新的服务器只有编号不同，所以 3 成为领导者。
 source: FastLeaderElection.totalOrderPredicate
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

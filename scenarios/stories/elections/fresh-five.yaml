@@ -15,6 +15,7 @@ answer:
   zh-CN: 五台中最先启动的三台是 1、2、3，三台就足以选举，其中 3 的编号最大。4 和 5 到来时，3 已经在领导，而新来的服务器会跟随正常工作的领导者。
 source: FastLeaderElection.lookForLeader, FastLeaderElection.totalOrderPredicate
 show: { layers: [votes, logs, clients] }
+bugs: fixed
 ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -14,6 +14,7 @@ answer:
     the leader of the other side.
   zh-CN: 1 和 2 只是五台中的两台，所以选不出领导者，也不为客户端服务。网络恢复后，它们跟随另一侧的领导者 5。
 source: 'FastLeaderElection.lookForLeader: FOLLOWING and LEADING notifications'
+bugs: fixed
 ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -13,6 +13,7 @@ answer:
     the others have all data.
   zh-CN: 它曾在未完成的选举中、或在其他服务器丢失数据之前，承诺过更高的纪元。正常工作的法定人数不会为它重新选举。请重启领导者，直到纪元足够高；如果其他服务器有全部数据，也可以清空这台服务器。
 source: Learner.registerWithLeader; Leader.getEpochToPropose
+bugs: fixed
 ensemble:
   servers: [{ id: 1, log: '1.1-1.3', acceptedEpoch: 3 }, { id: 2, log: '1.1-1.3' }, { id: 3, log: '1.1-1.3' }]
 steps:

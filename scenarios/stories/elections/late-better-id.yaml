@@ -11,6 +11,7 @@ answer:
   zh-CN: 领导者是 4。服务器数出法定人数之后，还会等待 200 毫秒，看有没有更好的选票，而 4 的编号比 3 大。
 source: FastLeaderElection.lookForLeader, finalizeWait
 show: { layers: [votes, logs, clients] }
+bugs: fixed
 ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -15,6 +15,7 @@ answer:
   zh-CN: 写入一同步到它自己的磁盘，它就应答。/first 已同步，断电后仍在；/second 尚未同步，因此丢失，也没有客户端得到过应答。
 source: 'ZooKeeperServerMain; ZooKeeperServer.setupRequestProcessors: Prep, Sync, Final; SyncRequestProcessor.flush'
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 1, standalone: true, clientExpiry: false }
 network: { partitions: stall }
 steps:

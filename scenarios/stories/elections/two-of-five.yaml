@@ -12,6 +12,7 @@ answer:
     so 1 and 2 keep looking.
   zh-CN: 领导者需要全部五台服务器中过半数的选票，不论它们是否在运行：即三票。两票不够，所以 1 和 2 一直在寻找领导者。
 source: QuorumMaj.containsQuorum
+bugs: fixed
 ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -13,6 +13,7 @@ answer:
     disconnected and requests in flight fail; sessions, ephemeral znodes and answered writes survive.
   zh-CN: 领导者主动卸任，选举开启新的纪元，计数器从零开始。客户端会断开，进行中的请求失败；会话、临时节点和已应答的写入都会保留。
 source: Leader.propose; ZOOKEEPER-1277
+bugs: fixed
 ensemble: { servers: 3, counterMax: 3 }
 steps:
   - { at: 0s, start: all }

@@ -9,6 +9,7 @@ answer:
   en: No. 1.4 is within that range, so 3 gets a DIFF, and keeps a transaction that no other server has.
   zh-CN: 不会。1.4 落在这个范围内，所以 3 收到的是 DIFF，保留了一个其他服务器都没有的事务。
 source: ZOOKEEPER-1154
+bugs: fixed
 ensemble: { servers: 3, variants: [ZOOKEEPER-1154] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

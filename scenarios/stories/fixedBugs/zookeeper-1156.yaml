@@ -9,6 +9,7 @@ answer:
   en: 1.4, and also 1.3, which was committed.
   zh-CN: 删除了 1.4，也删除了已提交的 1.3。
 source: ZOOKEEPER-1156
+bugs: fixed
 ensemble: { servers: 3, variants: [ZOOKEEPER-1156] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

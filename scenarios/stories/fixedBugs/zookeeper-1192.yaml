@@ -11,6 +11,7 @@ answer:
   en: It continues with 2 and 7, three of seven. So 5 and 6 both have epoch 2.
   zh-CN: 它带着 2 和 7 继续，只有七台中的三台。于是 5 和 6 都拥有纪元 2。
 source: ZOOKEEPER-1192
+bugs: fixed
 ensemble: { servers: 7, tickTime: 200, variants: [ZOOKEEPER-1192] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: No, it is stored only at UPTODATE. A crash between the two would make 1 forget which leader it has accepted.
   zh-CN: 不在，要到 UPTODATE 时才保存。如果在两者之间崩溃，1 就会忘记自己接受过哪个领导者。
 source: ZOOKEEPER-1282
+bugs: fixed
 ensemble: { servers: 2, variants: [ZOOKEEPER-1282] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

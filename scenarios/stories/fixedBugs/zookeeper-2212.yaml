@@ -9,6 +9,7 @@ answer:
   en: No. It activates configuration 1.2, in which it is a voter, and stays OBSERVING.
   zh-CN: 不会。它启用了配置 1.2，其中它是投票者，却仍处于 OBSERVING。
 source: ZOOKEEPER-2212
+bugs: fixed
 ensemble: { servers: 4, observers: [4], spare: [5], variants: [ZOOKEEPER-2212] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: No. It takes the zxid of its leader as soon as the DIFF begins, and so skips 1.4.
   zh-CN: 不会。DIFF 一开始，它就把领导者的 zxid 当作自己的，因而跳过了 1.4。
 source: ZOOKEEPER-2355
+bugs: fixed
 ensemble: { servers: 3, observers: [3], variants: [ZOOKEEPER-2355] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: No. It keeps its memory as it is, so it leads with an empty history while its log has 1.1.
   zh-CN: 不属于。它原样保留内存，于是以空的历史领导，而日志里却有 1.1。
 source: ZOOKEEPER-2845
+bugs: fixed
 ensemble: { servers: 1, counterMax: 1, variants: [ZOOKEEPER-2845] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }

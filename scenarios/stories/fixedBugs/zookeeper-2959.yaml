@@ -9,6 +9,7 @@ answer:
   en: Yes. 3 counts the promise of 4, and takes epoch 1. No other voter knows of that, so 2 later takes epoch 1, too.
   zh-CN: 能。3 把 4 的承诺算了进去，取得纪元 1。其他投票者都不知道这件事，所以 2 后来也取得了纪元 1。
 source: ZOOKEEPER-2959
+bugs: fixed
 ensemble: { servers: 4, observers: [4], variants: [ZOOKEEPER-2959] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

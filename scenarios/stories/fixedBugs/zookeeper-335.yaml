@@ -9,6 +9,7 @@ answer:
   en: Epoch 1 again. It takes the epoch from its last transaction, and does not remember the one that it has accepted.
   zh-CN: 还是纪元 1。它根据最后一个事务推算纪元，不记得自己已经接受过的纪元。
 source: ZOOKEEPER-335, ZOOKEEPER-1081, ZOOKEEPER-1082
+bugs: fixed
 ensemble: { servers: 1, variants: [ZOOKEEPER-335] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: No, it is logged only after UPTODATE. So 2 is established with a history that only its own disk has.
   zh-CN: 没有，要到 UPTODATE 之后才写入日志。于是 2 确立时，这段历史只在它自己的磁盘上。
 source: ZOOKEEPER-3911
+bugs: fixed
 ensemble: { servers: 2, variants: [ZOOKEEPER-3911] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: No. 1 has logged the proposal and forgotten it, so it leaves its leader and must synchronise again.
   zh-CN: 不会。1 把提案写入日志后就忘了它，于是离开领导者，只好重新同步。
 source: ZOOKEEPER-4394
+bugs: fixed
 ensemble: { servers: 3, variants: [ZOOKEEPER-4394] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: 'Yes: it does not wait for the thread that writes the log. So 1 is established with 2.1 on one disk of two.'
   zh-CN: 会：它不等待写日志的线程。于是 1 确立时，2.1 只在两块磁盘中的一块上。
 source: ZOOKEEPER-4646
+bugs: fixed
 ensemble: { servers: 2, variants: [ZOOKEEPER-4646] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

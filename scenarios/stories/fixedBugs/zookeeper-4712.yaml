@@ -11,6 +11,7 @@ answer:
   en: At 1.2, because the old thread has kept writing. The new leader does not have 1.2, and sends an empty DIFF.
   zh-CN: 止于 1.2，因为旧线程还在继续写。新领导者没有 1.2，发来的是空的 DIFF。
 source: ZOOKEEPER-4712, ZOOKEEPER-4541
+bugs: fixed
 ensemble: { servers: 3, counterMax: 2, variants: [ZOOKEEPER-4712] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

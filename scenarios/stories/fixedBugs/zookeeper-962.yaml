@@ -9,6 +9,7 @@ answer:
   en: 'Not at first: it gets the COMMIT of 2.2 without the proposal, and must leave and synchronise again.'
   zh-CN: 起初不能：它收到 2.2 的 COMMIT，却没有收到提案，只好离开并重新同步。
 source: ZOOKEEPER-962
+bugs: fixed
 ensemble: { servers: 3, variants: [ZOOKEEPER-962] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }

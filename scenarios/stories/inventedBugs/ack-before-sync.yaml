@@ -9,6 +9,7 @@ answer:
   en: 'Nothing about disks: 1.1 is committed before it is synced, and a power failure at that moment would lose it.'
   zh-CN: 对磁盘没有任何保证：1.1 还没有同步到磁盘就被提交，此刻断电就会丢失它。
 source: DSN 2011, Phase 3; SyncRequestProcessor
+bugs: fixed
 ensemble: { servers: 1, variants: [ack-before-sync] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -10,6 +10,7 @@ answer:
   en: No. The sequence that 3 applies has a gap, so it differs from that of 1.
   zh-CN: 不同。3 应用的序列里有缺口，所以与 1 的不一样。
 source: DSN 2011, Phase 3; Follower.processPacket
+bugs: fixed
 ensemble: { servers: 3, variants: [deliver-at-proposal] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }

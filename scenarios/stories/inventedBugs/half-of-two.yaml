@@ -9,6 +9,7 @@ answer:
   en: Yes, with only its own vote. The other server could do the same.
   zh-CN: 会，只凭它自己的一票。另一台服务器同样可以这样做。
 source: QuorumMaj.containsQuorum
+bugs: fixed
 ensemble: { servers: 2, variants: [half-is-a-quorum] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: It stays. 3 follows 2 with a transaction that is not in the history of 2.
   zh-CN: 它留了下来。3 跟随 2，却带着一个不在 2 的历史中的事务。
 source: DSN 2011, Phase 2; LearnerHandler.syncFollower
+bugs: fixed
 ensemble: { servers: 3, variants: [no-trunc] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

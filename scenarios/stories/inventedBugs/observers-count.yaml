@@ -9,6 +9,7 @@ answer:
   en: No, it counts 4 as its quorum. 1 leads 3 in a newer epoch, and their write never reaches 2 and 4.
   zh-CN: 不会，它把 4 算进了法定人数。1 在更新的纪元里领导 3，它们的写入始终到不了 2 和 4。
 source: Leader.processAck, Leader.lead
+bugs: fixed
 ensemble: { servers: 4, observers: [4], tickTime: 200, maxNotificationInterval: 1000, variants: [observers-count] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: 3, by its id. It makes 1 and 2 truncate 1.1 to 1.3, and the answered write is lost.
   zh-CN: 是 3，凭借它的编号。它让 1 和 2 截断 1.1 到 1.3，已应答的写入丢失了。
 source: FastLeaderElection.totalOrderPredicate
+bugs: fixed
 ensemble: { servers: 3, variants: [vote-ignores-zxid] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: Yes. The leader counted an ACK of 1, which had truncated that write again, so only 4 and 5 had it.
   zh-CN: 会。领导者计入了 1 的 ACK，而 1 已经把这次写入截掉了，所以只有 4 和 5 拥有它。
 source: Leader.processAck, LearnerHandler.syncFollower
+bugs: fixed
 ensemble: { servers: 5, tickTime: 1000, initLimit: 5, variants: [ack-outlives-log] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

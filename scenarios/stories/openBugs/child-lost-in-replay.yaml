@@ -11,6 +11,7 @@ answer:
   en: No. The snapshot already has /a/a, so the replay does not add it to the children of the new /a.
   zh-CN: 不一样。快照里已经有 /a/a，所以重放时没有把它加入新 /a 的子节点列表。
 source: DataTree.createNode
+bugs: fixed
 ensemble: { servers: 3, snapCount: 8, variants: [child-lost-in-replay] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: The old one, in which 2 is still a voter. It learns of the change again from a vote.
   zh-CN: 旧配置，其中 2 仍是投票者。它从一张选票中才再次得知这次变更。
 source: QuorumPeer.setQuorumVerifier
+bugs: fixed
 ensemble: { servers: 4, tickTime: 500, variants: [config-write-may-fail] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -11,6 +11,7 @@ answer:
     transaction, so with 1 as its only partner, the write is lost.
   zh-CN: 只在 2 上。服务器 3 删除了空的日志文件，此后却一直写入该文件。它启动时没有任何事务，所以只剩 1 与它作伴时，这次写入就丢失了。
 source: FileTxnLog.append, FileTxnLog.FileTxnIterator.goToNextLog of 3.9.5
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, variants: [deleted-log-stays-open] }
 steps:
   - { at: 0s, start: all }

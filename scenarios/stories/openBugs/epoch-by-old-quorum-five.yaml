@@ -12,6 +12,7 @@ answer:
     No: two of them use epoch 2. The first asked only a quorum of the old members.
   zh-CN: 相同：有两个领导者使用纪元 2。第一个只询问了旧成员的一个法定人数。
 source: Leader.getEpochToPropose
+bugs: fixed
 ensemble: { servers: 3, spare: [4, 5], tickTime: 200, syncLimit: 3, variants: [epoch-by-old-quorum] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -10,6 +10,7 @@ answer:
     No. The second write stays in its memory and is never logged, so its log has a gap, and it refuses to start.
   zh-CN: 不能。第二次写入留在内存里，从未写入日志，于是日志出现缺口，它拒绝启动。
 source: ZOOKEEPER-4882, SyncRequestProcessor.shutdown
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, variants: [ZOOKEEPER-4882] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

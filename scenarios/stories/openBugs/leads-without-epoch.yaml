@@ -11,6 +11,7 @@ answer:
     than that, so it refuses its next start.
   zh-CN: 它在 initLimit 之后担任领导者，尽管 acceptedEpoch 文件里仍是旧纪元。此时 currentEpoch 比它更高，所以下次启动时它拒绝运行。
 source: Leader.getEpochToPropose, QuorumPeer.loadDataBase
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, variants: [leads-without-epoch] }
 steps:
   - { at: 0s, start: [2, 3] }

@@ -9,6 +9,7 @@ answer:
   en: It applies 1.1 twice. Its log has it once, because the new file replaces the old one of the same name.
   zh-CN: 它把 1.1 应用了两次。日志里只有一份，因为新文件覆盖了同名的旧文件。
 source: FileTxnLog.truncate, FileTxnLog.append
+bugs: fixed
 ensemble: { servers: 3, variants: [trunc-keeps-next] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: Yes. New members activate the change before it is committed, and the old members elect their own leader.
   zh-CN: 会。新成员在变更提交之前就启用了它，而旧成员另选了一位领导者。
 source: Learner.syncWithLeader
+bugs: fixed
 ensemble: { servers: 3, spare: [4, 5, 6], variants: [activated-before-commit] }
 steps:
   - { at: 0s, start: all }

@@ -11,6 +11,7 @@ answer:
   en: No. 5 acknowledged the history with /x without logging it, and leads without it.
   zh-CN: 不在了。5 确认了包含 /x 的历史，却没有写入日志，之后它在缺少 /x 的情况下成为领导者。
 source: Learner.syncWithLeader
+bugs: fixed
 ensemble: { servers: [3, 4, 5], observers: [5], spare: [6], tickTime: 200, variants: [observer-acks-without-log] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

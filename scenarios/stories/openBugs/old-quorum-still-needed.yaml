@@ -12,6 +12,7 @@ answer:
     Never: 1.5 still needs a quorum of the old members. 3 checks only the new ones, so it does not step down either.
   zh-CN: 永远不会：1.5 仍然需要旧成员的法定人数。3 只检查新成员，所以也不会卸任。
 source: Leader.lead
+bugs: fixed
 ensemble: { servers: 3, spare: [4], variants: [old-quorum-still-needed] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -11,6 +11,7 @@ answer:
   en: No. When the leader prepares it, the session belongs to 1 again, so /x gets the old value.
   zh-CN: 不会。领导者准备这次写入时，会话又属于 1 了，于是 /x 得到了旧值。
 source: Leader.revalidateSession, SessionTrackerImpl.checkSession
+bugs: fixed
 ensemble: { servers: 3, variants: [returned-session-writes] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

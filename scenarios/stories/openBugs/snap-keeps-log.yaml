@@ -12,6 +12,7 @@ answer:
     committed.
   zh-CN: 只是从内存中消失了。3 从磁盘日志中读出它并发给 4，于是 4 上出现了一个从未提交的 znode。
 source: ZOOKEEPER-2832, ZOOKEEPER-2846, Learner.syncWithLeader
+bugs: fixed
 ensemble: { servers: 4, observers: [4], tickTime: 500, variants: [snap-keeps-log] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

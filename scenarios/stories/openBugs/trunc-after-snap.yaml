@@ -12,6 +12,7 @@ answer:
     No. It is sent a TRUNC to 1.3, has no log to cut, and exits with code 13. It does so again after a restart.
   zh-CN: 不能。它收到截断到 1.3 的 TRUNC，却没有可截断的日志，于是以退出码 13 退出。重启之后仍然如此。
 source: Learner.syncWithLeader, FileTxnLog.truncate
+bugs: fixed
 ensemble:
   servers: [1, { id: 2, zxid: '1.3' }, { id: 3, zxid: '1.3' }, { id: 4, zxid: '1.3' }, { id: 5, zxid: '1.4' }]
   tickTime: 200

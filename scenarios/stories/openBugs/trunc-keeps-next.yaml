@@ -13,6 +13,7 @@ answer:
     does not have.
   zh-CN: 不会。日志在第一条不小于 1.0 的记录之后截断，而那条记录正是 1.1。于是 3 保留了领导者没有的事务。
 source: FileTxnLog.truncate
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, variants: [trunc-keeps-next] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -9,6 +9,7 @@ answer:
   en: Only from the log. 3 then loads its newest snapshot, and shows a znode that was never committed.
   zh-CN: 只是从日志中消失了。3 随后加载最新的快照，于是出现了一个从未提交的 znode。
 source: ZOOKEEPER-1549, ZOOKEEPER-4837, ZOOKEEPER-1558, ZKDatabase.truncateLog
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, variants: [ZOOKEEPER-1549] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

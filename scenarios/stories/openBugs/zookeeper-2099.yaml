@@ -11,6 +11,7 @@ answer:
   en: A DIFF from that log. 4 serves clients with /c, and never gets the answered write to /b.
   zh-CN: 取自该日志的 DIFF。4 带着 /c 为客户端提供服务，却始终得不到已应答的 /b 写入。
 source: ZOOKEEPER-2099, LearnerHandler.syncFollower
+bugs: fixed
 ensemble: { servers: 4, observers: [4], tickTime: 500, variants: [ZOOKEEPER-2099] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

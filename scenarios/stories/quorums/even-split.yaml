@@ -11,6 +11,7 @@ answer:
     even number is as safe as an odd one, but survives no more failures than one server fewer.
   zh-CN: 只有拥有过半投票者的一侧：先是三台的一侧，之后两半都不行，领导者所在的一半也不行。偶数台与奇数台同样安全，但能容忍的故障并不比少一台时更多。
 source: QuorumMaj.containsQuorum; Leader.lead
+bugs: fixed
 ensemble: { servers: 4, tickTime: 500 }
 network: { partitions: stall }
 steps:

@@ -12,6 +12,7 @@ answer:
     silent, and serves not even reads.
   zh-CN: 只要领导者还有法定人数，就不会选举，写入照常进行；只有失去领导者或其法定人数才会引发选举。没有法定人数时，它在一个 tick 内退位（跟随者只是沉默时则在 syncLimit 之后），连读请求也不再处理。
 source: Leader.lead
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -10,6 +10,7 @@ answer:
   en: 'Only one, as with three servers: more than half of four is three. A fourth server adds cost, not safety.'
   zh-CN: 只能坏一台，与三台时一样：四台的过半数是三台。第四台增加的是成本，不是安全。
 source: 'QuorumMaj.containsQuorum: more than half'
+bugs: fixed
 ensemble: { servers: 4, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -12,6 +12,7 @@ answer:
     five. So a whole group may fail; but the number alone does not decide, and 3 + 1 + 1 are not a quorum.
   zh-CN: 法定人数是多数个组各自的多数：这里是九台中的 2 + 2；三组各五台时是 3 + 3。所以整个组可以故障；但台数本身不起决定作用，3 + 1 + 1 就不是法定人数。
 source: QuorumHierarchical.containsQuorum
+bugs: fixed
 ensemble: { servers: 9, groups: [[1, 2, 3], [4, 5, 6], [7, 8, 9]] }
 steps:
   - { at: 0s, start: [1, 2, 4, 5] }

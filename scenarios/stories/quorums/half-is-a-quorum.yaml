@@ -13,6 +13,7 @@ answer:
     more than half: two majorities always share a server.
   zh-CN: 两侧各选出一个领导者，2 和 4，各自都能确认对方看不到的写入。所以法定人数必须过半：任意两个多数必有共同的服务器。
 source: 'QuorumMaj.containsQuorum: more than half'
+bugs: fixed
 ensemble: { servers: 4, variants: [half-is-a-quorum], clientExpiry: false }
 network: { partitions: stall }
 steps:

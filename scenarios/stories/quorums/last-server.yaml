@@ -12,6 +12,7 @@ answer:
     to survive two failures.
   zh-CN: 它分不清其他服务器是宕机了，还是在分区的另一侧继续写入，所以需要全部已配置投票者的多数，无论它们是否在运行。没有任何设置能让任意一台幸存者继续工作：请再启动一台，或者用五台来容忍两台故障。
 source: QuorumMaj.containsQuorum; Leader.lead
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500 }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
     client with a timer of its own may give up before.
   zh-CN: 跟随者失去领导者时（这里是在 syncLimit × tickTime 之后）会断开所有客户端，选举结束后才恢复服务。无论这要多久，新领导者都会重新给每个会话完整的超时时间；只有自带计时器的客户端可能提前放弃。
 source: Follower.followLeader; Learner.shutdown; ZooKeeperServer.createSessionTracker
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

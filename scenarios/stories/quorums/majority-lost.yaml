@@ -13,6 +13,7 @@ answer:
     that time, so /alone is never answered.
   zh-CN: 它大约还领导三秒，直到发现没有多数服务器应答。这期间收到的写入它无法提交，所以 /alone 一直没有得到应答。
 source: 'Leader.lead: the check of each full tick; LearnerHandler, read time-out syncLimit'
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

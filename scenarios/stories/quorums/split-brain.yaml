@@ -13,6 +13,7 @@ answer:
     writes; the write on the side of 5 is never answered and disappears.
   zh-CN: 不会：写入需要五台服务器中的三台，而只有一侧能有三台。2、3、4 一侧选出 4 并完成写入；5 一侧的写入得不到应答，最后消失。
 source: Leader.tryToCommit, Leader.lead; DSN 2011, Phase 3
+bugs: fixed
 ensemble: { servers: 5, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

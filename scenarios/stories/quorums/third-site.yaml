@@ -13,6 +13,7 @@ answer:
     connected sites are a quorum; but if the leader fails too, 1 and 2 cannot elect another until their link is back.
   zh-CN: 什么也不会发生：跟随者只与领导者通信，所有客户端继续读写同一份数据。任意两个相通的机房都构成法定人数；但如果领导者也故障，1 和 2 在链路恢复之前选不出新的领导者。
 source: Follower.followLeader; QuorumMaj.containsQuorum
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500 }
 network: { partitions: stall }
 steps:

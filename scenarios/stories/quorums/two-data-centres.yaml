@@ -11,6 +11,7 @@ answer:
     automatic failover needs a voter at a third site (see third-site).
   zh-CN: 只能容忍较小的机房故障。无论投票者在两个机房之间怎样分配，最多只有一个机房拥有多数；自动故障转移需要在第三个机房放一个投票者（见 third-site）。
 source: QuorumMaj.containsQuorum
+bugs: fixed
 ensemble: { servers: 5, tickTime: 500 }
 steps:
   - { at: 0s, start: all }

@@ -11,6 +11,7 @@ answer:
     one failure, and 2n + 1 to survive n.
   zh-CN: 不会：两台的多数就是两台，任何一台故障都会使服务停止。容忍一台故障需要三台，容忍 n 台故障需要 2n + 1 台。
 source: QuorumMaj.containsQuorum
+bugs: fixed
 ensemble: { servers: 2, tickTime: 500 }
 steps:
   - { at: 0s, start: all }

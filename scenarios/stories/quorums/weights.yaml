@@ -15,6 +15,7 @@ answer:
     1 of the 3 votes that count.
   zh-CN: 不会：权重为 0 的服务器不能领导，所以 3 领导。3、4、5 也不构成法定人数，因为 3 份权重中它们总共只有 1 份。
 source: 'QuorumHierarchical.containsQuorum; FastLeaderElection.totalOrderPredicate: weight 0'
+bugs: fixed
 ensemble: { servers: 5, groups: [[1, 2, 3, 4, 5]], weights: { 4: 0, 5: 0 }, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -15,6 +15,7 @@ answer:
   zh-CN: 蓝色（blue）：五台中有三台保存了它，三台就是法定人数。红色（red）只有两台保存，所以客户端没有得到应答，网络恢复后红色被删除。
 source: QuorumMaj.containsQuorum; DSN 2011, Phases 1 to 3
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 5, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

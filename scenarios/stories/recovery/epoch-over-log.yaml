@@ -18,6 +18,7 @@ answer:
 source: >-
   DSN 2011, Phase 1: f.a first, then the last zxid; FastLeaderElection.totalOrderPredicate; QuorumPeer.getCurrentEpoch
   (ZOOKEEPER-335)
+bugs: fixed
 ensemble: { servers: 5, clientExpiry: false }
 network: { partitions: stall }
 steps:

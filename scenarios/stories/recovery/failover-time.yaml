@@ -14,6 +14,7 @@ answer:
     serves, not even reads.
   zh-CN: 进程退出时连接随之关闭，所以选举立即开始，耗时 200 毫秒加上同步的时间。没有响应的机器要过 syncLimit × tickTime（这里是 10 秒）才被发现。选举期间没有服务器提供服务，连读取也不行。
 source: Learner.connectToLeader; Follower.followLeader; FastLeaderElection.finalizeWait
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -16,6 +16,7 @@ answer:
   zh-CN: 服务器得知更晚的轮次后就加入其中，并重新计票。于是大家在第 6 轮相遇，3 当选：2 的日志与它相同，而 3 的编号更大。
 source: 'FastLeaderElection.lookForLeader: logicalclock, recvset.clear()'
 show: { layers: [votes, rounds, epochs] }
+bugs: fixed
 ensemble:
   servers:
     - { id: 1, zxid: '3.7', logicalClock: 4 }

@@ -13,6 +13,7 @@ answer:
     had.
   zh-CN: 领导者是 1：先比较纪元，纪元相同才比较日志。2 必须删去 3.9，因为从来没有法定人数拥有它。
 source: FastLeaderElection.totalOrderPredicate; DSN 2011, Phase 1
+bugs: fixed
 ensemble:
   servers:
     - { id: 1, zxid: '3.8', currentEpoch: 4 }

@@ -11,6 +11,7 @@ answer:
     it is the largest id: 3 leads.
   zh-CN: 对数据来说无关紧要：三台的日志相同，什么也不会丢失。但总要有一条规则来决定，那就是编号最大者：3 领导。
 source: 'FastLeaderElection.totalOrderPredicate: epoch, then zxid, then id; LearnerHandler.syncFollower'
+bugs: fixed
 ensemble: { servers: [{ id: 1, zxid: '3.8' }, { id: 2, zxid: '3.8' }, { id: 3, zxid: '3.8' }], clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -14,6 +14,7 @@ answer:
     although a quorum had it.
   zh-CN: 领导者是 1，因为它的日志更长；日志相同时才比较编号。如果由 3 领导，3.9 就会丢失，尽管法定人数曾经拥有它。
 source: 'FastLeaderElection.totalOrderPredicate: epoch, then zxid, then id; DSN 2011, Phase 1'
+bugs: fixed
 ensemble:
   servers:
     - { id: 1, zxid: '3.9' }

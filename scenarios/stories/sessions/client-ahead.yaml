@@ -13,6 +13,7 @@ answer:
     it a new handle; the Java client gives up its session by itself from 3.9.3 on.
   zh-CN: 客户端见过更大的 zxid 时，服务器在查看会话之前就拒绝它。请重启客户端，或者新建一个连接对象；Java 客户端从 3.9.3 起会自行放弃会话。
 source: ZooKeeperServer.processConnectRequest; ZOOKEEPER-832
+bugs: fixed
 ensemble: { servers: 1, standalone: true, clientExpiry: false }
 steps:
   - { at: 0s, start: all }

@@ -10,6 +10,7 @@ answer:
   en: The leader looks for such znodes once a minute and deletes them then. A container that never had a child stays.
   zh-CN: 领导者每分钟查找一次这样的 znode，并在那时删除。从未有过子节点的容器会保留。
 source: ContainerManager.checkContainers
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

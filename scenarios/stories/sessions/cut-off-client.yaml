@@ -14,6 +14,7 @@ answer:
     itself after 4/3 of the timeout. Its znodes may still exist then (see ephemeral-after-expiry).
   zh-CN: 领导者在超时后使会话过期并删除其临时节点，但客户端要再次连上服务器才会得知。因此从 Disconnected 起就应认为锁不再可靠。从 3.9.3 起，Java 客户端在超时的 4/3 之后自行宣布过期。客户端得知过期时，节点也可能还在（ephemeral-after-expiry）。
 source: SessionTrackerImpl.run; ClientCnxn.SendThread.run; ZOOKEEPER-4508
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
     workers must refuse the commands of an older master.
   zh-CN: 晚了几秒：领导者已结束她的会话，bob 成为主节点，而她的服务器仍在回应她。因此执行者必须拒绝旧主节点的命令。
 source: Learner.syncWithLeader, LearnerHandler.ping, SessionTrackerImpl.run
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -12,6 +12,7 @@ answer:
     ephemeral znodes.
   zh-CN: 锁在客户端死后大约再保留一个会话超时。随后领导者结束会话，会话的临时节点随之删除。
 source: SessionTrackerImpl.run, ExpiryQueue.update, DataTree.killSession
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

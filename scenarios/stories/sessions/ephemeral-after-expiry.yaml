@@ -13,6 +13,7 @@ answer:
     ephemeralOwner, wait for the deletion, and create it again.
   zh-CN: 可能（NODEEXISTS），而且它稍后会消失：只有会话结束被提交时它才被删除。客户端可能更早得知过期：像这里一样靠自己的计时器，或者在提交前一刻从服务器得知。请检查 ephemeralOwner，等它被删除后再创建。
 source: SessionTrackerImpl.setSessionClosing; DataTree.killSession; ZOOKEEPER-4508
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -12,6 +12,7 @@ answer:
     and the znode does not change.
   zh-CN: 会：领导者把这个错误作为一个事务提出，并占用一个 zxid。这样所有服务器保持在同一个 zxid，而 znode 不变。
 source: PrepRequestProcessor.pRequestHelper
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

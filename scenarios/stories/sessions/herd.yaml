@@ -12,6 +12,7 @@ answer:
     wakes one.
   zh-CN: 四个都被唤醒，只有一个得到锁。如果它们排成队，各自只监视前面的一个，那么每次释放只唤醒一个。
 source: 'ZooKeeper Recipes and Solutions: Locks'
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

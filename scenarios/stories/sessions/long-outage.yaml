@@ -14,6 +14,7 @@ answer:
     of the timeout.
   zh-CN: 它们保存在磁盘上，而且没有领导者时什么都不会过期。新领导者重新给每个会话完整的超时时间：alice 保住了会话，bob 的节点到那之后才被删除。从 3.9.3 起，Java 客户端在超时的 4/3 之后自行放弃。
 source: ZooKeeperServer.createSessionTracker; LeaderSessionTracker; ZOOKEEPER-4508
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 steps:
   - { at: 0s, start: all }

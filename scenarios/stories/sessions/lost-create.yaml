@@ -14,6 +14,7 @@ answer:
     that she already had a place.
   zh-CN: 两个：第一次创建已经完成，丢失的只是回复。名称中若带有她自己的标识，她就能发现自己已有位置。
 source: 'ZooKeeper Recipes and Solutions: Recoverable Errors and the GUID'
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

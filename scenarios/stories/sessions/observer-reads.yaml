@@ -10,6 +10,7 @@ answer:
   en: 'Only the writes: the observer passes them on to the leader. It answers reads from its own data.'
   zh-CN: 只有写请求：观察者把它们转交给领导者。读请求由它用自己的数据应答。
 source: ObserverRequestProcessor, Leader.inform
+bugs: fixed
 ensemble: { servers: 4, observers: [4], clientExpiry: false }
 network: { partitions: stall }
 steps:

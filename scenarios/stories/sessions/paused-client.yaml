@@ -15,6 +15,7 @@ answer:
     when it connects again, so until then it may wrongly believe that it holds the lock.
   zh-CN: 不再持有：领导者收不到它的消息，便结束了会话，锁现在属于 bob。客户端重新连接时才得知这一点，在那之前它会误以为自己仍持有锁。
 source: ClientCnxn.SendThread.run, ZooKeeperServer.reopenSession
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

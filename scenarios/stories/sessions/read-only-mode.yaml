@@ -11,6 +11,7 @@ answer:
     with NOTREADONLY. The mode is off by default, and in current releases it also needs localSessionsEnabled.
   zh-CN: 只有主动要求只读的客户端（canBeReadOnly）：alice 要求了，bob 则被拒绝。读到的数据可能过时，写入以 NOTREADONLY 失败。该模式默认关闭，在当前版本中还需要 localSessionsEnabled。
 source: ZooKeeperServer.processConnectRequest; ReadOnlyRequestProcessor.run
+bugs: fixed
 ensemble: { servers: 3, readOnlyMode: true, localSessionsEnabled: true }
 steps:
   - { at: 0s, start: all }

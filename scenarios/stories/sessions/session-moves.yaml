@@ -13,6 +13,7 @@ answer:
     not delete the lock; only the end of the session does.
   zh-CN: 三者都保留：客户端连接到服务器 2，继续同一个会话。连接断开不会删除锁，会话结束才会。
 source: Learner.validateSession, Leader.revalidateSession, ClientCnxn.SendThread.primeConnection
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -12,6 +12,7 @@ answer:
     lock is still there.
   zh-CN: 新的领导者：所有服务器都知道这个会话，每位新领导者都让它的超时重新开始计算。所以锁仍然在。
 source: LeaderZooKeeperServer.createSessionTracker, SessionTrackerImpl
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

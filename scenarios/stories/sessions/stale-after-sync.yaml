@@ -16,6 +16,7 @@ answer:
   zh-CN: 会读到过时的数据：sync 不询问法定人数，旧领导者在卸任之前独自应答它。只有在读之前做一次写入，才能证明服务器仍有法定人数。
 source: CommitProcessor.needCommit, Leader.processSync, Leader.lead; ZooKeeper Internals, Consistency Guarantees
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
   zh-CN: 先调用 sync，再读取：服务器用自己的数据应答，而 sync 会等到它赶上自己的领导者。例外是领导者已被取代却还不知道：见 stale-after-sync。
 source: FollowerZooKeeperServer.sync, Leader.processSync
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -15,6 +15,7 @@ answer:
     the znode of her lock exists, and fails.
   zh-CN: 她的第一次写入无法阻止，bob 写的内容丢失了。她的第二次写入在同一事务中检查自己的锁 znode 是否存在，于是失败。
 source: 'ZooKeeper Recipes and Solutions: Locks; PrepRequestProcessor.pRequest2Txn (check)'
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -14,6 +14,7 @@ answer:
     the last read, not everything that happened in between.
   zh-CN: 它只得知数据有变化，不知道曾被删除。监视说明的是与上次读取相比有所不同，而不是其间发生的一切。
 source: DataTree.setWatches
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

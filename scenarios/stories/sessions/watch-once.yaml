@@ -13,6 +13,7 @@ answer:
     because her watch is persistent.
   zh-CN: bob 收到一个：第一次变化就用掉了他的监视，他必须重新设置。carol 两个都收到，因为她的监视是持久的。
 source: WatchManager.triggerWatch, DataTree.setData
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -11,6 +11,7 @@ answer:
     measured timeouts by the system time: see zookeeper-1366.
   zh-CN: 不会：超时用单调时钟计量，写入按 zxid 排序，所以各台的时钟不必一致。旧版本用系统时间计量超时：见 zookeeper-1366。
 source: Time.currentElapsedTime
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

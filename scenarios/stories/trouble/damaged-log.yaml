@@ -11,6 +11,7 @@ answer:
     move its version-2 directories away and keep myid: it starts empty, and gets a snapshot.
   zh-CN: 它无法加载数据库，于是退出；领导者不会修复它。先确认其他服务器有领导者，再移走它的 version-2 目录并保留 myid：它以空数据启动，并得到一份快照。
 source: FileTxnLog.FileTxnIterator.next; Troubleshooting in the ZooKeeper Administrator's Guide
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

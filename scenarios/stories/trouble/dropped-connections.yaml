@@ -14,6 +14,7 @@ answer:
     not cure that.
   zh-CN: 不是，这些连接从不空闲：它每个 tick 发两次 ping。这些日志表示在 syncLimit × tickTime 内什么都没收到。如果没有服务器暂停或变慢，就是网络在丢包，像这里的防火墙一样；加长超时治不了它。
 source: Leader.lead; LearnerHandler.run
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -12,6 +12,7 @@ answer:
     and keep myid.
   zh-CN: 缺失的文件会按最后一个 zxid 的纪元重新写出。如果文件里没有数字，或者 currentEpoch 比最后的 zxid 更旧，服务器就拒绝启动。请在其他服务器有领导者时清空它的数据目录，并保留 myid。
 source: QuorumPeer.loadDataBase
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

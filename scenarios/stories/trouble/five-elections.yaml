@@ -14,6 +14,7 @@ answer:
     leaders.
   zh-CN: 每次选举都让客户端有一小段时间无法写入。每一次得到应答的写入，在五任领导者之后都还在。
 source: Leader.getEpochToPropose; DSN 2011, Phases 1 to 3
+bugs: fixed
 ensemble: { servers: 5, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -14,6 +14,7 @@ answer:
     first failure of 3 s.
   zh-CN: 短暂的中断没有影响：只有在 syncLimit（2.5 秒）内什么也没收到时，1 才会离开。所以它在第一次 3 秒的中断时离开。
 source: Learner and LearnerHandler, read time-out syncLimit
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

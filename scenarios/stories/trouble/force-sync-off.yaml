@@ -11,6 +11,7 @@ answer:
     a power failure of servers that acknowledged a write can lose it.
   zh-CN: 不安全。默认值是 yes：服务器先把日志刷到磁盘再确认。设为 no 时，进程被杀死不会丢数据，但确认过写入的服务器断电就可能丢失它。
 source: FileTxnLog.commit; forceSync in the ZooKeeper Administrator's Guide
+bugs: fixed
 ensemble: { servers: 3, forceSync: false }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
     firewall forgets; or restart one server.
   zh-CN: 选举连接在两次选举之间是空闲的，也没有超时，所以选票消失在失效的连接里，直到约 15 分钟后 TCP 放弃。请设置 tcpKeepAlive=true（默认关闭），并让探测间隔短于防火墙的空闲时限；或者重启其中一台。
 source: QuorumCnxManager.setSockOpts; ZOOKEEPER-1748; tcp_retries2 of Linux
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

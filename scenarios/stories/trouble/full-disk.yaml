@@ -14,7 +14,6 @@ answer:
   zh-CN: 它会卸任，再次当选则退出；其他服务器接替，已应答的写入不会丢失。在 3.4.9 之前，它会继续发送心跳，使其他服务器无法接替（zookeeper-2247）。请设置 autopurge.purgeInterval：默认从不删除旧文件。
 source: SyncRequestProcessor.run; ZooKeeperCriticalThread; ZOOKEEPER-2247
 ensemble: { servers: 3, tickTime: 500 }
-bugs: as-released
 steps:
   - { at: 0s, start: all }
   - { at: 1s, write: { path: /a, value: '1', through: 1, session: kept } }

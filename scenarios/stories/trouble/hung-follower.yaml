@@ -14,6 +14,7 @@ answer:
     joins again once the thread continues.
   zh-CN: 不会：领导者在 syncLimit 之后断开它，但它仍是 FOLLOWING，数据停留在过去，所以在它上面读到的是旧数据。线程继续运行之后，它才重新加入。
 source: Follower.followLeader; Learner.writePacket; ZOOKEEPER-4074
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
     again only after the leader is restarted.
   zh-CN: 它的主线程仍在发送心跳，所以跟随者看不出异常，而它什么都不提交。只有重启领导者之后，写入才会恢复。
 source: Leader.lead; PrepRequestProcessor.run; ZOOKEEPER-2201
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
     (SNAP).
   zh-CN: 3 已经在领导，而新启动的服务器会跟随正常工作的领导者。3 把全部数据作为快照发给 1（SNAP）。
 source: FileTxnSnapLog.restore; LearnerHandler.syncFollower; ZOOKEEPER-261
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

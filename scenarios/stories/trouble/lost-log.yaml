@@ -14,6 +14,7 @@ answer:
     of /x is gone.
   zh-CN: 会：1 和 2 从旧快照启动，不报任何错误，用快照的 zxid 投票并组成法定人数。已应答的 /x 写入就此丢失。
 source: FileTxnSnapLog.restore; QuorumPeer.loadDataBase
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -15,6 +15,7 @@ answer:
     missing: use 3.5.7 or later on a copy of the old files (ZOOKEEPER-3644).
   zh-CN: 除非设置了 snapshot.trust.empty，它会报“No snapshot found, but there are log entries”并退出。清空磁盘后它能启动，领导者会把全部数据发给它。在 3.5.6 中该设置还会跳过日志，节点因此缺失：请用 3.5.7 或更新的版本加载旧文件的副本（ZOOKEEPER-3644）。
 source: FileTxnSnapLog.restore; ZOOKEEPER-2325; ZOOKEEPER-3056
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -14,6 +14,7 @@ answer:
     alone would lose nothing.
   zh-CN: 会，只要拥有这次写入的服务器同时断电：/x 丢失，而且没有服务器察觉。如果只是进程崩溃，则什么都不会丢。
 source: FileTxnLog.commit; forceSync in the ZooKeeper Administrator's Guide
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

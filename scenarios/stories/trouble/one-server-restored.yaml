@@ -11,6 +11,7 @@ answer:
     and restore it on each (see restored-backup).
   zh-CN: 不会：它跟随领导者，领导者把此后发生的一切发给它。要回到备份的状态，请停掉所有服务器并在每一台上恢复（见 restored-backup）。
 source: LearnerHandler.syncFollower
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

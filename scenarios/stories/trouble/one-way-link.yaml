@@ -14,6 +14,7 @@ answer:
     that 3 leads.
   zh-CN: 1 不影响其他服务器：3 与 2 一起继续领导。在链路恢复之前，1 回不来：它必须听到 3 亲自说自己是领导者。
 source: 'FastLeaderElection.checkLeader: the leader itself must have said so'
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

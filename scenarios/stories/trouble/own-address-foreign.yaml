@@ -13,6 +13,7 @@ answer:
     s.
   zh-CN: 服务器绑定自己那一行的地址，而本机没有这个地址，于是以退出码 14 退出；3.5.6 之前则一直处于 LOOKING。请设置 quorumListenOnAllIPs=true，或像这里 10 秒后那样改用本机拥有的地址。
 source: QuorumCnxManager.Listener; quorumListenOnAllIPs in the administrator's guide
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, ownAddress: all, is: foreign, for: 10s }

@@ -14,6 +14,7 @@ answer:
     pod's address; quorumListenOnAllIPs=true cures that.
   zh-CN: 每台都在回环地址上监听，而其他服务器连的是它的真实地址：请像这里 10 秒后那样改正 /etc/hosts 并重启。Istio 等边车可能造成相反的情形，即转发到回环地址，而服务器监听 Pod 的地址；quorumListenOnAllIPs=true 可以解决。
 source: QuorumCnxManager.Listener
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, ownAddress: all, is: loopback, for: 10s }

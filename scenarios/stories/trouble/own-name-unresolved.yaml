@@ -13,6 +13,7 @@ answer:
     3.9.2 on, and in 3.5.6 to 3.5.10.
   zh-CN: 不会：每台绑定选举端口失败三次，3 秒后以退出码 14 退出。请像这里一样在主机名能解析后再次启动，或设置 quorumListenOnAllIPs=true；只有从 3.8.4 和 3.9.2 起，以及在 3.5.6 至 3.5.10 中，electionPortBindRetry=0 才足够。
 source: QuorumCnxManager.Listener; ExitCode.UNABLE_TO_BIND_QUORUM_PORT
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, loseName: all, for: 20s }

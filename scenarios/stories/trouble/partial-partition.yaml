@@ -14,6 +14,7 @@ answer:
     a quorum, so no leader is elected until the network is repaired.
   zh-CN: 5 的选票最优，其他服务器照样转发它，并不关心 5 能联系到谁。但 5 只能联系到 4，不足法定人数，所以在网络修复之前选不出领导者。
 source: FastLeaderElection.lookForLeader, totalOrderPredicate
+bugs: fixed
 ensemble: { servers: 5 }
 steps:
   - { at: 0s, partition: [[1, 2], [2, 3], [3, 4], [4, 5]] }

@@ -14,6 +14,7 @@ answer:
     out, it follows 2.
   zh-CN: 都不能：3 仍以为自己在领导，但没有法定人数跟随它，所以它无法提交写入。发现之后，它就跟随 2。
 source: 'Learner, read time-out syncLimit; Leader.lead; zab: a stale leader commits nothing'
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -12,6 +12,7 @@ answer:
     Old sessions and their ephemeral znodes (/lock) are back, until they expire. All writes since the backup are lost.
   zh-CN: 旧会话及其临时节点（/lock）都回来了，直到会话过期才消失。备份之后的写入全部丢失。
 source: ZKDatabase.loadDataBase; ZooKeeperServer.createSessionTracker
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -13,6 +13,7 @@ answer:
     syncLimit.
   zh-CN: 写入要等法定人数的服务器完成 fsync；跟随者在 syncLimit × tickTime 之内没有确认，领导者就断开它。失去法定人数后领导者卸任。请给日志单独一块磁盘（dataLogDir），或者调大 syncLimit。
 source: LearnerHandler.SyncLimitCheck; FileTxnLog.commit
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500 }
 steps:
   - { at: 0s, start: all }

@@ -13,6 +13,7 @@ answer:
     only while the others have a leader, and let it catch up first.
   zh-CN: 会：1 忘记了自己确认过的内容，又与从未有过这次写入的 2 构成法定人数。只应在其他服务器有领导者时清空或更换一台服务器，并先让它追上进度。
 source: FileTxnSnapLog.restore; ZOOKEEPER-261
+bugs: fixed
 ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: all }

@@ -15,6 +15,7 @@ answer:
   zh-CN: 它保留下来：1 的磁盘上有它，而较长的日志使 1 成为下一任领导者。客户端没有得到应答，写入却已经完成。
 source: 'DSN 2011, Phases 1 and 2: the initial history; Leader.tryToCommit; FastLeaderElection.totalOrderPredicate'
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

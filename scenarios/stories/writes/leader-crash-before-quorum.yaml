@@ -16,6 +16,7 @@ answer:
   zh-CN: 是的。三块磁盘中只有一块有这次写入，没有客户端被告知成功，其余服务器可以不带它继续。
 source: 'DSN 2011, Phase 1: the initial history of an epoch; Leader.tryToCommit, SyncRequestProcessor.flush'
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

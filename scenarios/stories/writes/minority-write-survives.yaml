@@ -14,6 +14,7 @@ answer:
     right, as the client got no answer.
   zh-CN: 它不需要知道：参与选举的多数中最新的日志胜出，其全部内容都被提交。所以多数服务器上的写入总能保留；少数服务器上的写入只有在持有者参与选举时才保留（否则见 resync-trunc）。两种结果都正确，因为客户端没有得到应答。
 source: FastLeaderElection.totalOrderPredicate; Leader.lead
+bugs: fixed
 ensemble: { servers: 5, tickTime: 500 }
 network: { partitions: stall }
 steps:

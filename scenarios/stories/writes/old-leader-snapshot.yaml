@@ -15,6 +15,7 @@ answer:
     (SNAP), and 1.3, which only 3 had, is gone.
   zh-CN: TRUNC 不能回到更早的纪元，而 2 已在纪元 2 中写入。于是 2 把全部数据发给 3（SNAP），只有 3 拥有的 1.3 随之消失。
 source: 'LearnerHandler.queueCommittedProposals: "Cannot send TRUNC to peer" (ZOOKEEPER-1154)'
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -14,6 +14,7 @@ answer:
 source: >-
   DSN 2011, Phase 2; LearnerHandler.syncFollower: peerLastZxid above maxCommittedLog; Learner.syncWithLeader: TRUNC
   (ZOOKEEPER-1156)
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

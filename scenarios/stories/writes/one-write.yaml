@@ -15,6 +15,7 @@ source: >-
   DSN 2011, Phase 3; FollowerRequestProcessor, Leader.propose, SyncRequestProcessor, Leader.processAck,
   Leader.tryToCommit, Follower.processPacket
 show: { headline: data }
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -16,6 +16,7 @@ answer:
 source: >-
   Follower.processPacket, LearnerZooKeeperServer.shutdown, ZKDatabase.fastForwardDataBase (ZOOKEEPER-2845,
   ZOOKEEPER-4712)
+bugs: fixed
 ensemble: { servers: 3, clientExpiry: false }
 network: { partitions: stall }
 steps:

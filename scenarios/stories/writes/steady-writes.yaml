@@ -10,6 +10,7 @@ answer:
   en: Yes. 5 leads, and sends each write to all its followers.
   zh-CN: 会。5 是领导者，它把每次写入发给所有跟随者。
 source: DSN 2011, Phase 3
+bugs: fixed
 ensemble: { servers: 5 }
 steps:
   - { at: 0s, start: all }

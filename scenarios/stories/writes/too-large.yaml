@@ -11,6 +11,7 @@ answer:
     session, so a retry fails in the same way. Store less, or raise the limit on all servers and clients alike.
   zh-CN: 服务器关闭连接，不发起任何提案。客户端只看到连接断开，会话仍在，所以重试会同样失败。请少存一些，或者在所有服务器和客户端上一致地调高上限。
 source: NIOServerCnxn.readLength; jute.maxbuffer in the ZooKeeper Administrator's Guide
+bugs: fixed
 ensemble: { servers: 3, juteMaxBuffer: 100 }
 steps:
   - { at: 0s, start: all }

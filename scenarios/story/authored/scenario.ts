@@ -70,10 +70,7 @@ export interface Scenario {
   readonly recorded?: readonly AuthoredInput[];
   /** The format of the recording that `recorded` comes from; by default 1. */
   readonly recording?: 1 | 2 | 3;
-  /**
-   * `as-released`: with the bugs that are open in every release of ZooKeeper; `fixed`: without them. By default a story that names a release runs
-   * as released, and any other one fixed.
-   */
+  /** `as-released` (the default): the release as it was shipped; `fixed`: with zablab's fixes of the bugs that are still open. */
   readonly bugs?: BugMode;
   /** What must be true at the end. */
   readonly expect?: readonly AuthoredExpectation[];

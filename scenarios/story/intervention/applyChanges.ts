@@ -17,10 +17,17 @@ export function applyChanges(
   interventions: readonly string[],
   prepare = (story: Scenario): Scenario => story,
 ): Scenario {
-  const set = prepare(settings.length === 0 ? asScenario(scenario) : applySettings(scenario, settings));
+  const isMadeUp = isPlainStory(scenario) && (interventions.length > 0 || names(settings, 'servers'));
+  const given = isMadeUp ? asShipped(scenario) : scenario;
+  const set = prepare(settings.length === 0 ? asScenario(given) : applySettings(given, settings));
   const changed = isPlainStory(scenario) ? withoutOwnStarts(set, interventions) : set;
-  return withInterventions(changed, interventions, { isEndFixed: settings.some(isEnd) });
+  return withInterventions(changed, interventions, { isEndFixed: names(settings, 'until') });
 }
 
-const isEnd = (setting: Setting): boolean =>
-  typeof setting === 'string' ? /^\s*until\s*=/.test(setting) : setting.key === 'until';
+const names = (settings: readonly Setting[], key: string): boolean =>
+  settings.some(
+    (setting) => (typeof setting === 'string' ? setting.split('=')[0]?.trim() : setting.key) === key,
+  );
+
+/** The plain story asks for the fixes because it teaches. With servers or steps of the user, it is a question about ZooKeeper. */
+const asShipped = ({ bugs: _bugs, ...story }: PlainStory): PlainStory => story;

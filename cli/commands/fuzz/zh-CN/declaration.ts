@@ -24,7 +24,6 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     servers: '投票者的数量，1 到 9（默认：每次运行随机生成）',
     bug: '注入并搜索这个缺陷：名称（如 no-trunc）或 JIRA 编号（如 4643）',
     release: `版本，如 3.5.9；不写则为缺陷所属的版本，或 ${DEFAULT_RELEASE}`,
-    bugs: 'fixed：为该版本加上 zablab 对未修复缺陷的修复；as-released：不加（默认：同故事，否则为 as-released）',
     runs: '运行的次数；不写则为 1000，有 --find 时为 5000（故事不可能出现要找的脑裂时为 200）。不写时，--bug 在找到该缺陷后即结束。all：配合故事和 --max-faults 1，逐一尝试每个单一故障；没有 --find 时寻找全部四种危害',
     for: '或在这段时间内尽量多地运行：60s、5m、2h',
     only: '或只运行这个序号的一次',

@@ -63,6 +63,7 @@ export const searchOptions = {
     ...ensembleOptions.release,
     text: `release of ZooKeeper to simulate, such as 3.5.9 (default: ${DEFAULT_RELEASE}; with --bug, a release that has the bug)`,
   },
+  bugs: ensembleOptions.bugs,
   full: flag(
     'continue each run to the end of its story; by default a run stops once all faults are over and all servers agree. Not for client programs',
     { inputs: ['model', 'story'], determines: 'run' },

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 7, tickTime: 200, variants: [ ZOOKEEPER-1192 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

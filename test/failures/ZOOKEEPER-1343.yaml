@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, syncLimit: 3,
   variants: [ ZOOKEEPER-1343 ],
   clientExpiry: false }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 2 ], maxSessionTimeout: 400,
   variants: [ ZOOKEEPER-1496 ],
   clientExpiry: false }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, variants: [ ZOOKEEPER-1549 ] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

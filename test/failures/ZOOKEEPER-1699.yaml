@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 2 ], spare: [ 4, 5 ], variants: [ ZOOKEEPER-1699 ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

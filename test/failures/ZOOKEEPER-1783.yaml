@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 2, 3 ], spare: [ 4, 5, 6 ], reconfigEnabled: true,
   variants: [ ZOOKEEPER-1783 ],
   clientExpiry: false }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, spare: [ 5, 6, 7 ], variants: [ ZOOKEEPER-1807 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

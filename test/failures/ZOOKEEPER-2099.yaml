@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 4, observers: [ 4 ], tickTime: 500,
   variants: [ ZOOKEEPER-2099 ] }
 network: { latency: 1ms, partitions: stall }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, spare: [ 4 ], variants: [ ZOOKEEPER-2172 ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

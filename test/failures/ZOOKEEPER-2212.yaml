@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 4, observers: [ 4 ], spare: [ 5 ],
   variants: [ ZOOKEEPER-2212 ] }
 network: { latency: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 3 ], spare: [ 4 ], reconfigEnabled: false,
   variants: [ ZOOKEEPER-2819 ] }
 network: { latency: 1ms }

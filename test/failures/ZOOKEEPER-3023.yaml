@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 2, variants: [ ZOOKEEPER-3023 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 3, 4 ], observers: [ 4 ], snapCount: 2,
   variants: [ ZOOKEEPER-3125 ],
   clientExpiry: false }

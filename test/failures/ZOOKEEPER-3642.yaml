@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, snapCount: 2,
   variants: [ ZOOKEEPER-3642 ],
   clientExpiry: false }

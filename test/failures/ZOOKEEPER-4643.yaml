@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, variants: [ ZOOKEEPER-4643 ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 5ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 2, 3 ], variants: [ ZOOKEEPER-596 ], clientExpiry: false }
 network: { latency: 100us..10ms, partitions: stall }
 disk: { sync: 100ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, variants: [ ack-outlives-log ], clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 2, 4, 5 ], spare: [ 6 ],
   variants: [ activated-before-commit ],
   clientExpiry: false }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, variants: [ bump-zxid-before-quorum ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

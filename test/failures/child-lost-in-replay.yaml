@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, snapCount: 8, variants: [ child-lost-in-replay ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 1, 3 ], variants: [ config-write-may-fail ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

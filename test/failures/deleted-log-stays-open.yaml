@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 500, variants: [ deleted-log-stays-open ] }
 steps:
   - { at: 0s, start: all }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 2, snapCount: 2, variants: [ ephemerals-not-indexed ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 100us }

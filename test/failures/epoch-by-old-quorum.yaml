@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 5, tickTime: 200, syncLimit: 3, spare: [ 7 ],
   variants: [ epoch-by-old-quorum, pending-blocks-joining ] }
 network: { latency: 1ms }

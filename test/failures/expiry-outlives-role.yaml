@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 2, tickTime: 200, variants: [ expiry-outlives-role ], clientExpiry: false, clientWaits: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, variants: [ forget-accepted-epoch ], clientExpiry: false }
 network: { partitions: stall }
 steps:

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 4, variants: [ half-is-a-quorum ], clientExpiry: false }
 network: { partitions: stall }
 steps:

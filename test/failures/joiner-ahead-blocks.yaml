@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400,
   spare: [ 4 ], variants: [ joiner-ahead-blocks ] }
 network: { latency: 1ms }

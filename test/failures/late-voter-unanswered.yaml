@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 2, tickTime: 200, maxNotificationInterval: 400,
   spare: [ 3, 4 ], variants: [ late-voter-unanswered ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }

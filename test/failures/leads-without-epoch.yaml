@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, variants: [ leads-without-epoch ] }
 steps:
   - { at: 0s, start: [ 2, 3 ] }

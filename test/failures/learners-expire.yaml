@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 2, variants: [ learners-expire ], clientExpiry: false, clientWaits: false }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 10ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 1, 3 ], variants: [ local-sync ], clientExpiry: false }
 network: { latency: 10ms, partitions: stall }
 disk: { sync: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, variants: [ moved-session-writes ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, counterMax: 2, variants: [ no-rollover ], clientExpiry: false }
 network: { partitions: stall }
 steps:

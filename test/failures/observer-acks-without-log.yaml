@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 3, 4, 5 ], observers: [ 5 ], tickTime: 200,
   spare: [ 6, 7 ], variants: [ observer-acks-without-log ] }
 network: { latency: 1ms }

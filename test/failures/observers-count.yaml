@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 4, observers: [ 4 ], tickTime: 200,
   maxNotificationInterval: 1000, variants: [ observers-count ], clientExpiry: false }
 network: { latency: 1ms, partitions: stall }

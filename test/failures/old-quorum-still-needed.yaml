@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, spare: [ 4 ], variants: [ old-quorum-still-needed ] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 2, 3, 4 ], spare: [ 5, 6 ],
   variants: [ pending-blocks-joining ],
   clientExpiry: false,

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, variants: [ promise-twice ] }
 network: { latency: 1ms }
 disk: { sync: 10ms }

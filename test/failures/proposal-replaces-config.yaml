@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, spare: [ 4, 5 ],
   variants: [ proposal-replaces-config ] }
 network: { latency: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, syncLimit: 3,
   maxNotificationInterval: 400, spare: [ 5, 6 ],
   variants: [ stale-vote-for-joiner ],

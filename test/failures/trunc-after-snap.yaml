@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: [ 1, { id: 2, zxid: "1.3" }, { id: 3, zxid: "1.3" }, { id: 4, zxid: "1.3" }, { id: 5, zxid: "1.4" } ],
   tickTime: 200, variants: [ trunc-after-snap ] }
 network: { latency: 1ms }

@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, variants: [ trunc-keeps-next ] }
 network: { latency: 1ms, partitions: stall }
 disk: { sync: 1ms }

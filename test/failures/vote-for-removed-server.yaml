@@ -1,4 +1,5 @@
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, spare: [ 4, 5 ], tickTime: 200,
   maxNotificationInterval: 400, variants: [ vote-for-removed-server ] }
 network: { latency: 1ms }

@@ -12,6 +12,7 @@ import { acksEpoch, awaitingSync, leaderSays, registers, waitingLeader } from '.
 function outcomeOf(steps: string, variants = '') {
   const { scenario } = readStory(`
 zablab: 3
+bugs: fixed
 ensemble:
   servers: [1, { id: 2, zxid: '1.2' }, { id: 3, zxid: '1.2' }, { id: 4, zxid: '1.4' }, { id: 5, zxid: '1.6' }]
   tickTime: 200

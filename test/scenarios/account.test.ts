@@ -35,7 +35,7 @@ describe('a step', () => {
     [
       'at: 0s, failDisk: 1, operations: [truncate]',
       'no such operation',
-      'at: 500ms, failDisk: 2, operations: [append]',
+      'at: 500ms, failDisk: 2, operations: [sync]',
       SESSION,
     ],
     ['at: 2s, slowDisk: 1, latency: 1s', 'no such operation', 'at: 500ms, slowDisk: 1, latency: 1s', SESSION],

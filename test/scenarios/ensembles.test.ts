@@ -119,6 +119,7 @@ describe('settings', () => {
     expect(Object.keys(configOf({ servers: 3 })).toSorted()).toEqual(
       [
         'awaitsServer',
+        'bugs',
         'cnxTimeout',
         'initLimit',
         'release',

@@ -70,6 +70,7 @@ it('blames no bug if the budget does not last', () => {
 
 const STORM: Scenario = {
   zablab: 3,
+  bugs: 'fixed',
   ensemble: { servers: 4, reconfigEnabled: true },
   steps: [
     { at: '0s', start: 'all' },

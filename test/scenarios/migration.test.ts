@@ -32,7 +32,9 @@ const textOf = (name: string): string => readFileSync(new URL(name, import.meta.
 const recorded = textOf('olderStories.ndjson')
   .trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as Recorded);
+  .map((line) => JSON.parse(line) as Recorded)
+  // The verdicts were recorded with the fixes.
+  .map((recorded): Recorded => ({ ...recorded, story: { bugs: 'fixed', ...recorded.story } }));
 
 /** Only the number and the defaults. */
 const renumbered = (story: Scenario): Scenario => ({

@@ -24,7 +24,8 @@ describe('the canonical form of a story', () => {
       initLimit: 10,
       syncLimit: 5,
       cnxTimeout: 5000,
-      release: '3.9.5',
+      release: '3.10.0',
+      bugs: 'as-released',
     });
     expect(run.seed).toBe('1');
     expect(run.untilUs).toBe(9_000_000);

@@ -7,6 +7,7 @@ import { Trace } from '../../sim/index.ts';
 
 const story = (changes: Pick<Scenario, 'ensemble' | 'steps'> & Partial<Scenario>): Scenario => ({
   zablab: 3,
+  bugs: 'fixed',
   until: '20s',
   ...changes,
 });

@@ -134,7 +134,7 @@ describe('three servers', () => {
       });
       socket.on('close', () => resolve(received));
     });
-    expect(text).toMatch(/^Zookeeper version: 3\.9\.5-/);
+    expect(text).toMatch(/^Zookeeper version: 3\.10\.0-/);
     expect(text).toContain('\nMode: leader\n');
   });
 

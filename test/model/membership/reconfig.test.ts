@@ -89,6 +89,7 @@ it('a leader that cannot rewrite zoo.cfg while it commits keeps the pending conf
   const loadedWith = (variants: string) => {
     const { scenario } = readStory(`
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, tickTime: 200, variants: [${variants}] }
 network: { latency: 1ms }
 disk: { sync: 10ms }
@@ -129,8 +130,8 @@ steps:
   - { at: 2.11s, reconfig: { add: [2], remove: [1, 3, 4], through: 3, by: 1 } }
   - { at: 2.13s, partition: [[1, 2, 4], [3]] }
 until: 13s`;
-  expect(brokenIn(story)).toEqual([]);
-  expect(brokenIn(`${story}\nbugs: as-released`)).toContain('configurations form a chain');
+  expect(brokenIn(`${story}\nbugs: fixed`)).toEqual([]);
+  expect(brokenIn(story)).toContain('configurations form a chain');
 });
 
 it('proposal-replaces-config: also if the next change is pending when the learner joins', () => {

@@ -35,7 +35,6 @@ import * as written from '../scenarios/run/written/cases.ts';
 import { ScenarioError } from '../scenarios/text/mistakes/scenarioError.ts';
 import { notice, ofKind, withPlace } from '../apps/diagnose/configuration/notices.ts';
 import { readConfiguration } from '../apps/diagnose/configuration/readConfiguration.ts';
-import { withMissingBugs } from '../search/needs/missingBugs.ts';
 import type { Scenario } from '../scenarios/story/authored/scenario.ts';
 import { StoryFiles } from '../apps/diagnose/configuration/stepFiles.ts';
 
@@ -128,7 +127,7 @@ export function runScenario(scenario: ResolvedScenario, options?: OrIndex<RunOpt
 export function runScenario(scenario: ResolvedScenario, ...rest: unknown[]): RunResult {
   checkArgument('runScenario', 'scenario', scenario, isResolved);
   const options = optionsAfter('runScenario', scenario, rest, runRules);
-  return running.runScenario(withMissingBugs(scenario), options);
+  return running.runScenario(scenario, options);
 }
 
 export const playRules: OptionRules<PlayOptions> = {

@@ -1,8 +1,8 @@
 /** The value of each rule in each modelled release. */
-import { type Release, type ReleaseRules, releases } from './releaseRules.ts';
+import { type ModelledRelease, type Release, type ReleaseRules, releases } from './releaseRules.ts';
 
-export { type Release, type ReleaseRules, releases };
-export const DEFAULT_RELEASE: Release = '3.10.0';
+export { type ModelledRelease, type Release, type ReleaseRules, releases };
+export const DEFAULT_RELEASE: ModelledRelease = '3.10.0';
 
 const of39: ReleaseRules = {
   name: '3.9.5',
@@ -231,7 +231,7 @@ const of345: ReleaseRules = {
   votesHaveVersion: false,
 };
 
-const rules: Readonly<Record<Release, ReleaseRules>> = {
+export const modelledRules: Readonly<Record<ModelledRelease, ReleaseRules>> = {
   '3.4.5': of345,
   '3.4.6': of346,
   '3.4.9': of349,
@@ -259,6 +259,4 @@ const rules: Readonly<Record<Release, ReleaseRules>> = {
   '3.10.0': { ...of39, name: '3.10.0', listsSecurePorts: true },
 };
 
-export const rulesOf = (release: Release): ReleaseRules => rules[release];
-
-export const isRelease = (name: unknown): name is Release => releases.some((release) => release === name);
+export const isModelled = (name: string): name is ModelledRelease => Object.hasOwn(modelledRules, name);

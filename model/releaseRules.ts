@@ -32,7 +32,10 @@ export const releases = [
   '3.9.5',
   '3.10.0',
 ] as const;
-export type Release = (typeof releases)[number];
+export type ModelledRelease = (typeof releases)[number];
+
+/** A published release. The rules of one that is not modelled are derived (`bugs/ownRules.ts`). */
+export type Release = `3.${number}.${number}`;
 
 export interface ReleaseRules {
   readonly name: Release;
@@ -178,4 +181,6 @@ export interface ReleaseRules {
   readonly snapshotHoldsLock: boolean;
   /** Whether the line of a server may name a secure client port (ZOOKEEPER-4276; 3.10.0). */
   readonly listsSecurePorts?: true;
+  /** True if the release has a bug that the model has only as a variant. */
+  readonly [variant: `variant ${string}`]: unknown;
 }

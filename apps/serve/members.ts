@@ -1,6 +1,6 @@
 /** Changes of membership in an ensemble that serves: servers that can be added, and the verb `reconfig`. */
 import { counterOf, isServing, releaseMeant } from '../../model/index.ts';
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { textOf } from '../../model/znodes/wire/utf8.ts';
 import { listServers } from '../../scenarios/story/resolve/listServers.ts';

@@ -4,7 +4,6 @@ import type { Expectation, ResolvedScenario } from '../../scenarios/story/resolv
 import type { Setting } from '../../scenarios/story/settings.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { bugsLeftOutOf } from '../../model/bugs/differences.ts';
-import { isPublished } from '../../model/nearestRelease.ts';
 import { DEFAULT_RELEASE } from '../../model/release.ts';
 import { allReleasesOf } from '../../scenarios/story/resolve/fixes.ts';
 import type { Action } from '../../sim/index.ts';
@@ -60,8 +59,8 @@ export function suggestions(run: TypedRun): readonly Suggestion[] {
 /** For a release that the user has chosen, and that has more of such bugs than the default one. */
 function bugsLeftOut({ scenario, word, settings }: TypedRun): readonly Suggestion[] {
   const isBuiltIn = settings.length === 0 && [...stories, ...bugStories].some(({ name }) => name === word);
-  const release = scenario.standIns?.[0]?.own ?? allReleasesOf(scenario.run)[0] ?? DEFAULT_RELEASE;
-  const bugs = isPublished(release) ? bugsLeftOutOf(release).length : 0;
+  const release = allReleasesOf(scenario.run)[0] ?? DEFAULT_RELEASE;
+  const bugs = bugsLeftOutOf(release).length;
   if (isBuiltIn || bugs <= bugsLeftOutOf(DEFAULT_RELEASE).length) return [];
   return [{ typed: `zablab list ${release}`, meaning: runMessage('next.leftOut', { release, bugs }) }];
 }

@@ -1,6 +1,4 @@
 /** Which releases of ZooKeeper have a bug, and which fix it. They need not be modelled. */
-import { type NamedRelease, releaseAsked } from '../nearestRelease.ts';
-import { DEFAULT_RELEASE, isRelease } from '../release.ts';
 import { type Origin, origins } from './histories.ts';
 import type { History } from './record.ts';
 
@@ -9,6 +7,12 @@ export const LAST_CHECKED = '3.9.6';
 
 /** The releases that came out with it, on older lines that still get fixes. */
 const checkedBeside = ['3.8.7'];
+
+/** The changes of earlier releases were read only for the bugs that they fixed. */
+const FIRST_CHECKED = '3.4.5';
+
+/** The open bugs were found in the source of this release. */
+const COMPARED_WITH = '3.9.5';
 
 /** @param word - The name of a record or a JIRA id; capitals do not matter. @returns Null for an unknown one. */
 export function originOf(word: string): Origin | null {
@@ -50,11 +54,12 @@ export function hasBug(bug: string, release: string): boolean | null {
 }
 
 export const isChecked = (release: string): boolean =>
+  !isEarlier(release, FIRST_CHECKED) &&
   !isEarlier(checkedBeside.find((one) => isSameLine(one, release)) ?? LAST_CHECKED, release);
 
 /** @returns Whether a release has the bug with this history; null if the history does not show it. */
 export function isInHistory(history: History, release: string): boolean | null {
-  const { introduced, seenIn = DEFAULT_RELEASE, fixed = [], unfixedFrom } = history;
+  const { introduced, seenIn = COMPARED_WITH, fixed = [], unfixedFrom } = history;
   if (unfixedFrom !== undefined && rankOf(release) >= rankOf(unfixedFrom)) return true;
   if (hasChange(fixed, release)) return false;
   if (introduced !== undefined) return hasChange(introduced, release);
@@ -71,12 +76,6 @@ export function hasFix(bug: string, release: string): boolean {
 export const losesFixes = (from: string, to: string): boolean =>
   origins.some(({ name, fixed }) => fixed !== undefined && hasFix(name, from) && !hasFix(name, to));
 
-/** @returns The JIRA ids of the bugs that one release has and the other lacks. */
-export const bugsOnlyIn = (one: string, other: string): readonly string[] =>
-  origins.flatMap(({ name, jiraIds }) =>
-    jiraIds.includes(name) && hasBug(name, one) === true && hasBug(name, other) === false ? [name] : [],
-  );
-
 /** @returns The first release of each line that has the fixes of all these bugs, oldest first; none if one has no fix. */
 export function releasesFixing(bugs: readonly string[]): readonly string[] {
   const lists = bugs.map(originOf).map((origin) => origin?.fixed ?? origin?.partlyFixed ?? []);
@@ -88,12 +87,3 @@ export function releasesFixing(bugs: readonly string[]): readonly string[] {
 /** @returns The first release after this one with the fixes of all these bugs: of its own line, if that has one. */
 export const nextFixing = (bugs: readonly string[], release: string): string | null =>
   releasesFixing(bugs).find((one) => rankOf(one) > rankOf(release)) ?? null;
-
-/** @returns Whether the release that a story names, such as `~3.5.10`, lacks a bug of the one that the model runs for it. */
-export function isSpared(
-  named: NamedRelease | undefined,
-  { names }: { readonly names: readonly string[] },
-): boolean {
-  const own = releaseAsked(named);
-  return !isRelease(own) && names.some((name) => hasBug(name, own) === false);
-}

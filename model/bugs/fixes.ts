@@ -1,8 +1,9 @@
 /** A run of an old release can be repeated with one later fix alone, which shows whether that bug is the cause. */
-import { DEFAULT_RELEASE, type Release, releases, rulesOf } from '../release.ts';
-import { hasBug, hasFix, originOf } from './affected.ts';
+import { DEFAULT_RELEASE, type Release, releases } from '../release.ts';
+import { hasBug, hasFix, isEarlier, originOf } from './affected.ts';
 import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
+import { ruleOfVariant, rulesOf, variantsWithoutRule } from './ownRules.ts';
 import { variantNames } from './variants.ts';
 
 interface NamedFix extends Omit<Fix, 'order'> {
@@ -10,9 +11,12 @@ interface NamedFix extends Omit<Fix, 'order'> {
   readonly name: string;
 }
 
-const known: readonly NamedFix[] = bugRecords
-  .flatMap(({ name, jiraIds, fix }) => (fix === undefined ? [] : [{ ...fix, name: jiraIds[0] ?? name }]))
-  .toSorted((a, b) => a.order - b.order);
+const known: readonly NamedFix[] = [
+  ...bugRecords
+    .flatMap(({ name, jiraIds, fix }) => (fix === undefined ? [] : [{ ...fix, name: jiraIds[0] ?? name }]))
+    .toSorted((a, b) => a.order - b.order),
+  ...variantsWithoutRule.map((name) => ({ name, rules: [ruleOfVariant(name)] })),
+];
 
 /** No release has the first rule without these. A check for gaps alone would refuse those that each synchronisation leaves in memory. */
 const needed: Partial<Record<keyof Rules, readonly (keyof Rules)[]>> = {
@@ -20,7 +24,8 @@ const needed: Partial<Record<keyof Rules, readonly (keyof Rules)[]>> = {
 };
 
 const ofEachRule: readonly NamedFix[] = Object.keys(rulesOf(DEFAULT_RELEASE))
-  .filter((rule): rule is keyof Rules => rule !== 'name')
+  // What the parser of `zoo.cfg` takes is no cause of a failure.
+  .filter((rule): rule is keyof Rules => rule !== 'name' && rule !== 'listsSecurePorts')
   .map((rule) => ({ name: rule, rules: [rule, ...(needed[rule] ?? [])] }));
 
 const unnamed = ofEachRule.filter(
@@ -65,7 +70,7 @@ export const onlyDelays = (name: string): boolean => named([name]).some((fix) =>
 export const rulesOfFixes = (names: readonly string[], release: Release): Partial<Rules> =>
   Object.fromEntries(
     missingIn(release, named(names)).flatMap(({ rules, to = DEFAULT_RELEASE }) =>
-      rules.map((rule) => [rule, rulesOf(to)[rule]]),
+      rules.map((rule) => [rule, rulesOf(to)[rule] ?? false]),
     ),
   );
 
@@ -74,7 +79,7 @@ export const fixedIn = (names: readonly string[], release: Release): Release | n
   missingIn(release, named(names)).length === 0
     ? null
     : (releases
-        .slice(releases.indexOf(release) + 1)
+        .filter((later) => isEarlier(release, later))
         .find(
           (later) =>
             missingIn(later, named(names)).length === 0 && names.every((name) => hasFix(name, later)),

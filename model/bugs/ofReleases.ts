@@ -7,6 +7,7 @@ export const ofReleases = {
       "A follower that crashes after it has stored a new leader's snapshot, and before it has stored that leader's epoch, refuses to start.",
     history: { introduced: ['3.4.0'], fixed: ['3.4.6'], unfixedFrom: '3.5.0' },
     ids: [2354],
+    decides: ['newLeaderSteps'],
     release: '3.4.5',
     breaks: ['a leader is established'],
   },
@@ -27,6 +28,7 @@ export const ofReleases = {
     sentence:
       'A server loads its data again before each election, and a follower writes a snapshot at each synchronisation.',
     history: { seenIn: '3.4.5', fixed: ['3.4.10', '3.5.3', '3.6.0'] },
+    decides: ['databaseAtEnd', 'newLeaderSteps'],
     breaks: ['a leader is established'],
   },
   'ZOOKEEPER-4858': {

@@ -30,6 +30,8 @@ export interface BugRecord<Name extends string> {
   /** The newest release has it. The model fixes it, except with `bugs: as-released`. */
   readonly isOpen?: true;
   readonly fix?: Fix;
+  /** Of a bug without `fix`: the rules whose values depend on it. */
+  readonly decides?: readonly (keyof Rules)[];
   /** The variant has no effect in the default release. */
   readonly needsRelease?: true;
   /** The bug whose fix also fixed this one. */

@@ -21,6 +21,9 @@ export const isAnyOn = (context: { readonly variants: Variants }): boolean => co
 /** Most often no variant is on, and rules ask for one at every step. */
 const NONE: Variants = {};
 
+export const withVariants = (variants: Variants, names: readonly VariantName[]): Variants =>
+  variantsNamed([...Object.keys(variants), ...names]);
+
 /** @throws RangeError when a name is not the name of a variant. */
 export function variantsNamed(names: readonly string[]): Variants {
   if (names.length === 0) return NONE;

@@ -1,5 +1,6 @@
 /** What the Java client does differently by release. Simulated clients have the release of the ensemble. Source: `ClientCnxn`, `ZKClientConfig`. */
-import { type Release, releases } from '../release.ts';
+import { isEarlier } from '../bugs/affected.ts';
+import type { Release } from '../release.ts';
 
 export interface ClientRules {
   /** When it expires its own session: also before it has one (ZOOKEEPER-4508; 3.9.3), or only once it has (ZOOKEEPER-4921; 3.9.4). */
@@ -12,7 +13,7 @@ export interface ClientRules {
 }
 
 export function clientRulesOf(release: Release): ClientRules {
-  const isBefore = (other: Release): boolean => releases.indexOf(release) < releases.indexOf(other);
+  const isBefore = (other: Release): boolean => isEarlier(release, other);
   return {
     expires: isBefore('3.9.3') ? 'never' : isBefore('3.9.4') ? 'always' : 'withSession',
     replyBytesMax: isBefore('3.6.4') ? 4_194_304 : 1_048_575,

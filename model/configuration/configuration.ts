@@ -12,7 +12,7 @@ import { processConfigurationOf } from './processSettings.ts';
 import type { LearnerType } from './learnerType.ts';
 import { inBucketOrder, type Membership, usualAddresses } from './membership.ts';
 import type { QuorumGroup, QuorumSystem } from './quorum.ts';
-import { openBugs, variantsNamed } from '../bugs/variants.ts';
+import { openBugs, type VariantName, variantsNamed, withVariants } from '../bugs/variants.ts';
 import type { ServerLine } from './zooCfg/serverLine.ts';
 import { epochOf, isZxid, makeZxid, type Zxid } from '../zxid.ts';
 import { mapped } from '../../sim/data/mapped.ts';
@@ -176,6 +176,10 @@ export const withActive = (config: Configuration, membership: Membership): Confi
     misaddressed: [],
     wrongQuorumPorts: [],
   });
+
+/** @returns What a server knows whose release has these bugs. */
+export const withOwnBugs = (config: Configuration, bugs: readonly VariantName[]): Configuration =>
+  bugs.length === 0 ? config : inOneShape({ ...config, variants: withVariants(config.variants, bugs) });
 
 /** @returns What a server knows that has a `zoo.cfg` of its own. */
 export function ownConfigurationOf(ensemble: EnsembleConfig, own: OwnZooCfg): Configuration {

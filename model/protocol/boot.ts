@@ -4,7 +4,7 @@
  * Source: `QuorumPeer.start`, `loadDataBase`, `startLeaderElection`; `FileTxnSnapLog.restore`; alone, `ZooKeeperServerMain.runFromConfig`.
  */
 import type { DiskContents, SharedLog } from '../../sim/index.ts';
-import type { EnsembleServer, StartArgument } from '../configuration/configuration.ts';
+import { type EnsembleServer, type StartArgument, withOwnBugs } from '../configuration/configuration.ts';
 import {
   emptyDatabase,
   fromSnapshot,
@@ -31,7 +31,7 @@ import type { BootRefusal } from '../server/recoveryObservation.ts';
 import { CLIENT_PORT } from '../configuration/ports.ts';
 import { startServing } from '../server/serving.ts';
 import { editSyncProcessor } from '../server/roles/syncProcessorState.ts';
-import { rulesOf } from '../release.ts';
+import { rulesOf, variantsOfRules } from '../bugs/ownRules.ts';
 import { processTimeUs, type Server, serverState, votedZxid } from '../server/server.ts';
 import { cannotReadLog } from '../server/sessions/limits.ts';
 import { isOn } from '../bugs/variants.ts';
@@ -54,6 +54,7 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
   const rules = rulesOf(argument.release ?? member.release ?? self.config.release);
   const own = rules.name === self.config.release ? self.config.process.bindRules : null;
   self.release = (own ?? self.config.rules) === null ? rules : { ...rules, ...own, ...self.config.rules };
+  self.config = withOwnBugs(self.config, variantsOfRules(self.release));
   loadConfigurations(self, input.disk, out);
   if (!hasOwnId(self, argument.myid ?? member.myid ?? self.id, out)) return;
   const isUntrusted = member.disk?.zxid === UNTRUSTED_ZXID || distrustsEmpty(self, input.incarnation);

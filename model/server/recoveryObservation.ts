@@ -1,6 +1,6 @@
 /** What a start, discovery and synchronisation tell the trace; `observation.ts` says what all observations have in common. */
 import type { QuorumSystem } from '../configuration/quorum.ts';
-import { releases } from '../release.ts';
+import { publishedReleases } from '../nearestRelease.ts';
 import type { Zxid } from '../zxid.ts';
 import {
   acceptedEpoch,
@@ -50,7 +50,7 @@ export const lifeEvents = {
   diskLoaded: {
     description: 'A server has read its snapshot, log and epochs from disk.',
     fields: {
-      release: oneOf(releases, 'the ZooKeeper release of the server'),
+      release: oneOf(publishedReleases(), 'the ZooKeeper release of the server'),
       snapshot: orNull(transaction('the last transaction in the snapshot; null without a snapshot')),
       replayed: integer('how many transactions were read from the log after the snapshot'),
       zxid: transaction('the last transaction on the disk'),

@@ -4,7 +4,8 @@
  * without the bug would not do: most bugs act many times without harm (docs/decisions/0046-the-report-of-a-failure.md).
  */
 import { zab } from '../../model/index.ts';
-import { configurationOf } from '../../model/configuration/configuration.ts';
+import { variantsOfRules } from '../../model/bugs/ownRules.ts';
+import { configurationOf, withOwnBugs } from '../../model/configuration/configuration.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import { AssertionError, Trace, type TraceRow } from '../../sim/index.ts';
 import { leaderlessIn } from '../../scenarios/run/account/leaderless.ts';
@@ -104,8 +105,8 @@ function switchable(
     handle(self, input, out) {
       if (!fix.isOn || fix.servers?.includes(self.id) === false) return before.handle(self, input, out);
       if (self.kind === 'server' && (self.config.variants !== variants || self.config.rules !== rules)) {
-        self.config = { ...self.config, variants, rules };
         self.release = { ...self.release, ...rules };
+        self.config = withOwnBugs({ ...self.config, variants, rules }, variantsOfRules(self.release));
       }
       return after.handle(self, input, out);
     },

@@ -14,8 +14,8 @@ import {
 } from '../../scenarios/story/parts.ts';
 import type { Inquiry } from '../damage/inquiry.ts';
 import { duration } from '../../scenarios/text/format.ts';
-import { releaseMeant } from '../../model/nearestRelease.ts';
-import { DEFAULT_RELEASE, type Release, releases } from '../../model/release.ts';
+import { publishedReleases, releaseMeant } from '../../model/nearestRelease.ts';
+import { DEFAULT_RELEASE, type Release } from '../../model/release.ts';
 import { fileKeyOf, fileValueOf } from '../../model/configuration/zooCfg/index.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
 import { verdictOf } from '../../scenarios/run/account/account.ts';
@@ -96,6 +96,7 @@ export function precautionsFor(own: Scenario, { needs, mistake }: Inquiry): read
 
 /** If the release that an upgrade leads to has the bug, it leads to the newest. Otherwise it begins at the first with the fix. */
 function withFixingRelease(own: Scenario, fixedIn: Release): readonly Precaution[] {
+  const releases = publishedReleases();
   const ageOf = (one: AuthoredStep) => ('release' in one ? releases.indexOf(releaseMeant(one.release)) : -1);
   const [target, value] = [Math.max(...own.steps.map(ageOf)), DEFAULT_RELEASE];
   if (target === -1) return [{ kind: 'release', value, story: withEnsemble(own, { release: value }) }];

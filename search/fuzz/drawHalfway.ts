@@ -1,5 +1,5 @@
 /** Runs of the profile `all` in which a recovery or a change of members stops halfway: their ensembles and disks. */
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { OF_ROUNDS, upTo } from './drawParts.ts';
 import type { SwarmSettings } from './swarmSettings.ts';

@@ -1,6 +1,6 @@
 /** Runs whose members change: all of the profile `reconfig`, and a part of the profile `all`. */
 import { losesData } from '../../scenarios/story/verbs/faults.ts';
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { DISTURBANCE_MS } from './disturbances/context.ts';
 import type { DisturbanceName } from './disturbances/disturbances.ts';

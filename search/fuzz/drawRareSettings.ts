@@ -1,5 +1,5 @@
 /** Runs whose members stay: quorums of groups, and the settings that few ensembles have. */
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { AuthoredServerList } from '../../scenarios/story/authored/authoredEnsemble.ts';
 import { drawHierarchy, drawLikeMajority } from './drawHierarchy.ts';

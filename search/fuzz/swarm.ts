@@ -11,7 +11,7 @@ import {
   type Release,
   releaseMeant,
 } from '../../model/index.ts';
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../../scenarios/story/authored/scenario.ts';
 import { applySettings } from '../../scenarios/story/settings.ts';
 import { drawHierarchy } from './drawHierarchy.ts';

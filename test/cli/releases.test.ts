@@ -9,8 +9,7 @@ import { serve } from '../../cli/entries/serve.ts';
 import { always, assertHolds, assertInvariant } from '../../cli/entries/test.ts';
 import { originOf } from '../../model/bugs/affected.ts';
 import { unmodelledBugs } from '../../model/bugs/unmodelled.ts';
-import { isRelease, nearestRelease, releaseNamed } from '../../model/index.ts';
-import { publishedReleases } from '../../model/nearestRelease.ts';
+import { releaseNamed } from '../../model/index.ts';
 import { storedFailure } from '../../tools/generate/pins/storedFailures.ts';
 import { oneIn } from '../support/amount.ts';
 import { given } from '../support/given.ts';
@@ -23,32 +22,19 @@ const typed = async (line: string) => {
 
 const times = (text: string, part: string): number => text.split(part).length - 1;
 
-it('runs each published release that is not modelled as the nearest one', () => {
-  const others = publishedReleases().filter((name) => !isRelease(name));
-  const shown = others.map(
-    (name) => `${name} ${nearestRelease(name)?.isAlike ? '=' : '~'} ${releaseNamed(name)}`,
-  );
-  expect(shown.join(', ')).toBe(
-    [
-      '3.4.7 ~ 3.4.9, 3.4.8 ~ 3.4.9, 3.4.10 ~ 3.4.14, 3.4.11 ~ 3.4.14, 3.4.12 ~ 3.4.14, 3.4.13 ~ 3.4.14',
-      '3.5.0 ~ 3.5.5, 3.5.1 ~ 3.5.5, 3.5.2 ~ 3.5.5, 3.5.3 ~ 3.5.5, 3.5.4 ~ 3.5.5',
-      '3.6.0 ~ 3.6.2, 3.6.1 ~ 3.6.2, 3.6.3 ~ 3.6.4, 3.7.0 ~ 3.7.2, 3.7.1 ~ 3.7.2',
-      '3.8.2 ~ 3.8.3, 3.8.7 ~ 3.8.6, 3.8.8 ~ 3.8.6, 3.9.0 ~ 3.9.1, 3.9.6 ~ 3.9.5, 3.9.7 ~ 3.9.5',
-    ].join(', '),
-  );
-});
-
 it.each([
-  ['3.4.4', null, '3.4.5'],
+  ['3.4.4', '3.4.4', '3.4.4'],
+  ['3.4.12', '3.4.12', '3.4.12'],
   ['3.7.3', null, '3.7.2'],
-  ['3.9.8', null, '3.9.5'],
-  ['3.9.05', null, '3.9.5'],
+  ['3.9.8', null, '3.9.7'],
+  ['3.9', null, '3.9.7'],
   ['3.10.0', '3.10.0', '3.10.0'],
   ['3.10.1', null, '3.10.0'],
-  ['4.0', null, '3.9.5'],
+  ['3.11', null, '3.10.0'],
+  ['4.0', null, '3.10.0'],
   ['3.3.6', null, null],
   ['3.9.5-beta', null, null],
-  ['3.5.4-beta', '3.5.5', '3.5.5'],
+  ['3.5.4-beta', '3.5.4', '3.5.4'],
 ])('%s runs as %s, and with a tilde as %s', (name, plain, near) => {
   expect([releaseNamed(name), releaseNamed(`~${name}`)]).toEqual([plain, near]);
 });
@@ -62,21 +48,21 @@ describe.each(
     'fuzz one-write --runs 1',
   ]),
 )('%s', (command) => {
-  it('names both releases, and warns once', async () => {
-    const { text } = await typed(`${command} --release 3.6.3`);
-    expect(text).toContain('ZooKeeper 3.6.3 (simulated as 3.6.4)');
-    expect(times(text, '3.6.3 is simulated as 3.6.4. Of the two, only 3.6.3 has ZOOKEEPER-3781')).toBe(1);
+  it('names the release, and warns once of what is not simulated', async () => {
+    const { text } = await typed(`${command} --release 3.6.0`);
+    expect(text).toMatch(/ZooKeeper 3\.6\.0(?! \(sim)/);
+    expect(times(text, '3.6.0 has ZOOKEEPER-3758, ZOOKEEPER-3769, which zablab does not simulate')).toBe(1);
   });
 });
 
 it.each([
-  'explore one-write --states 5 --release 3.7.1',
-  'diff one-write --release 3.7.1',
-  'run test/compat/inputs/files/zoo.cfg --release 3.7.1',
-  'diagnose test/compat/inputs/files/zoo.cfg --release 3.7.1',
-  'measure --runs 1 --set release=3.7.1',
+  'explore one-write --states 5 --release 3.7.0',
+  'diff one-write --release 3.7.0',
+  'run test/compat/inputs/files/zoo.cfg --release 3.7.0',
+  'diagnose test/compat/inputs/files/zoo.cfg --release 3.7.0',
+  'measure --runs 1 --set release=3.7.0',
 ])('%s warns once', async (line) => {
-  expect(times((await typed(line)).text, '3.7.1 is simulated as 3.7.2')).toBe(1);
+  expect(times((await typed(line)).text, '3.7.0 has ZOOKEEPER-4537')).toBe(1);
 });
 
 it('3.10.0 runs as itself, and list shows the stories of its bugs', async () => {
@@ -92,33 +78,25 @@ it('3.10.0 runs as itself, and list shows the stories of its bugs', async () => 
 
 it('fuzzCase takes a published release', () => {
   const ran = fuzzCase({ profile: 'elections', release: '3.8.7' }, '1');
-  expect(ran.story.ensemble.release).toBe('3.8.6');
+  expect(ran.story.ensemble.release).toBe('3.8.7');
 });
 
 it('warns once of each release that a server or a step names', () => {
   const { warnings } = resolveScenario({
     zablab: 3,
-    ensemble: { servers: [1, 2, { id: 3, release: '~3.11.0' }], release: '3.9.6' },
+    ensemble: { servers: [1, 2, { id: 3, release: '~3.11.0' }], release: '3.4.12' },
     steps: [
       { at: '0s', start: 'all' },
-      { at: '1s', restart: 1, release: '3.9.7' },
-      { at: '2s', restart: 2, release: '3.9.7' },
+      { at: '1s', restart: 1, release: '3.4.3' },
+      { at: '2s', restart: 2, release: '3.4.3' },
+      { at: '3s', restart: 2, release: '3.9.6' },
     ],
   });
-  const ofSeptember = ['CVE-2026-59739', 'CVE-2026-79993'];
   expect(warnings.map(({ path, problem }) => [path.join('.'), problem.params])).toMatchObject([
-    ['ensemble.release', { own: '3.9.6', has: [], lacks: ofSeptember, isChecked: true }],
-    ['ensemble.servers.2.release', { own: '3.11.0', isChecked: false }],
-    [
-      'steps.1.release',
-      { own: '3.9.7', lacks: [...ofSeptember, 'CVE-2026-100235', 'CVE-2026-100302'], isChecked: false },
-    ],
+    ['ensemble.release', { own: '3.4.12', leftOut: ['ZOOKEEPER-2988'], isChecked: true }],
+    ['ensemble.servers.2.release', { own: '3.11.0', modelled: '3.10.0', isChecked: false }],
+    ['steps.1.release', { own: '3.4.3', modelled: '3.4.3', isChecked: false }],
   ]);
-});
-
-it.each(['3.8.7', '3.9.6'])('says in what the requests of %s differ', async (release) => {
-  const { text } = await typed(`run one-write --release ${release}`);
-  expect(text).toContain('CVE-2026-59739 (restored watches ignore ACLs)');
 });
 
 it('says so in tests, too', async () => {
@@ -127,15 +105,15 @@ it('says so in tests, too', async () => {
   onTestFinished(() => void vi.restoreAllMocks());
   const story = {
     zablab: 3,
-    ensemble: { servers: 3, release: '3.9.6' },
+    ensemble: { servers: 3, release: '3.4.12' },
     steps: [{ at: '0s', start: 'all' }],
   } as const;
   const claim = always(({ servers }) => servers.every(({ epoch }) => epoch < 50));
   assertHolds(story, { claim });
   await assertInvariant('few epochs', { story, claim, runs: 1, faults: false });
-  await (await serve({ release: '3.9.6' })).close();
-  expect(times(notes.mock.calls.join(), 'CVE-2026-59739')).toBe(2);
-  expect(times(JSON.stringify(warnings.mock.calls), 'CVE-2026-59739')).toBe(1);
+  await (await serve({ release: '3.4.12' })).close();
+  expect(times(notes.mock.calls.join(), 'ZOOKEEPER-2988')).toBe(2);
+  expect(times(JSON.stringify(warnings.mock.calls), 'ZOOKEEPER-2988')).toBe(1);
 });
 
 it('says that a bug is not modelled, also if a story mentions it', async () => {
@@ -152,15 +130,15 @@ it('lists the bugs that the simulation of a release lacks, and a run points to t
       .split('simulation lacks')[1]
       ?.match(/(?<=^ +ZOOKEEPER-)\d+/gm);
   expect(await namesIn('3.8.0')).toEqual(['4537', '4708', '4753', '4787', '4886']);
-  // The model has the first, but not in the release that it runs for 3.5.3.
-  expect(await namesIn('3.5.3')).toEqual(expect.arrayContaining(['2819', '2778']));
+  expect(await namesIn('3.5.3')).toContain('2778');
+  expect(await namesIn('3.5.3')).not.toContain('2819');
   expect((await typed('run one-write --release 3.8.0')).text).toMatch(
     /zablab list 3\.8\.0\s+3\.8\.0 has 5 known/,
   );
-  expect((await typed('run one-write --release 3.9.6')).text).not.toContain('known bugs');
+  expect((await typed('run one-write --release 3.10.0')).text).not.toContain('known bugs');
 });
 
-describe('a story that passes only because the simulated release lacks a bug', () => {
+describe('a release that is not modelled', () => {
   const start = { at: '0s', start: 'all' };
   const later = [
     { at: '10s', kill: 5 },
@@ -168,31 +146,47 @@ describe('a story that passes only because the simulated release lacks a bug', (
     { at: '60s', kill: 4 },
     { at: '64s', expect: { leader: 'any' } },
   ];
-  const ran = async (ensemble: object, steps: readonly object[], until = '70s') => {
+  const ran = async (ensemble: object, steps: readonly object[], until = '70s', rest = {}) => {
     const folder = mkdtempSync(join(tmpdir(), 'zablab-releases-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    writeFileSync(join(folder, 'story.json'), JSON.stringify({ zablab: 3, ensemble, steps, until }));
+    writeFileSync(join(folder, 'story.json'), JSON.stringify({ zablab: 3, ensemble, steps, until, ...rest }));
     const { code, out } = await zablab(['run', join(folder, 'story.json')], { columns: 300 });
-    return [code, /fails with (ZOOKEEPER-\d+)/.exec(out)?.[1]];
+    return [code, /ZOOKEEPER-\d+/.exec(out)?.[0]];
   };
 
   it.each([
     ['the ensemble', { servers: 5, release: '3.6.0' }, start],
     ['each server', { servers: [1, 2, 3, 4, 5].map((id) => ({ id, release: '3.6.0' })) }, start],
     ['the first start', { servers: 5 }, { ...start, release: '3.6.0' }],
-  ])('has no verdict if %s names the release', async (_, ensemble, first) => {
-    expect(await ran(ensemble, [first, ...later])).toEqual([3, 'ZOOKEEPER-3756']);
+  ])('has its own bug if %s names it', async (_, ensemble, first) => {
+    expect(await ran(ensemble, [first, ...later])).toEqual([1, undefined]);
+    const [withFix] = await ran({ ...ensemble, fixes: ['ZOOKEEPER-3756'] }, [first, ...later]);
+    expect(withFix).toBe(0);
   });
 
-  it('is not tried if it upgrades a server, as the added bug would stay in that server', async () => {
-    const upgrade = { at: '65s', restart: 1, release: '3.6.2' };
-    expect(await ran({ servers: 5, release: '3.6.0' }, [start, ...later, upgrade])).toEqual([0, undefined]);
+  it('loses its bug in an upgrade', async () => {
+    const upgrades = [1, 2, 3, 4, 5].map((id) => ({ at: `${id}s`, restart: id, release: '3.6.1' }));
+    expect(await ran({ servers: 5, release: '3.6.0' }, [start, ...upgrades, ...later])).toEqual([
+      0,
+      undefined,
+    ]);
   });
 
-  it('has no verdict if the bug can only be injected', async () => {
+  it('is blamed for it', async () => {
+    const cuts = [1, 2].map((id) => ({ at: '100ms', cut: [id, 3] }));
+    const ensemble = { servers: 4, observers: [4] };
+    const rest = { network: { latency: '1ms' }, disk: { sync: '1ms' } };
+    const ranAs = (release: string) => ran({ ...ensemble, release }, [start, ...cuts], '60s', rest);
+    expect([await ranAs('3.4.12'), await ranAs('3.4.13')]).toEqual([
+      [1, 'ZOOKEEPER-2959'],
+      [0, undefined],
+    ]);
+  });
+
+  it('has a bug that is a variant of the model', async () => {
     const ensemble = { servers: [3], spare: [4], reconfigEnabled: false };
     const steps = [{ at: '0s', start: [3, 4] }];
-    expect(await ran({ ...ensemble, release: '3.5.3' }, steps, '2s')).toEqual([3, 'ZOOKEEPER-2819']);
+    expect(await ran({ ...ensemble, release: '3.5.3' }, steps, '2s')).toEqual([1, 'ZOOKEEPER-2819']);
     expect(await ran({ ...ensemble, release: '3.5.4' }, steps, '2s')).toEqual([0, undefined]);
   });
 });

@@ -1,6 +1,7 @@
 /** How long a dial holds up an election, in releases that dial in the thread that needs the connection. */
 import { expect, it } from 'vitest';
-import { type ReleaseRules, rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
+import type { ReleaseRules } from '../../model/release.ts';
 import { zab } from '../../model/index.ts';
 import { resolveScenario } from '../../api/index.ts';
 import { at, partition, start } from '../../api/index.ts';

@@ -13,7 +13,7 @@ import {
 import { addCommitted, type CommittedLog, committedLogOf } from '../../model/server/database/committedLog.ts';
 import { emptyDatabase, type StoredRecord } from '../../model/server/database/database.ts';
 import { applyToTree } from '../../model/server/database/tree.ts';
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import { chooseSync, type SyncContext } from '../../model/protocol/synchronization/chooseSync.ts';
 import { SharedLog } from '../../sim/index.ts';
 import { txn, txns } from './packets.ts';

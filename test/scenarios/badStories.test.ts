@@ -41,15 +41,15 @@ const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>>
     ],
     [
       withEnsemble('servers: 5, release: ▲3.7.3'),
-      'ensemble.release: unknown release "3.7.3" (known: 3.4.5–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0); "~3.7.3" simulates the nearest one, 3.7.2',
+      'ensemble.release: unknown release "3.7.3" (known: 3.4.0–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0); "~3.7.3" simulates the nearest one, 3.7.2',
     ],
     [
       withEnsemble('servers: 5, release: ▲3.11.0'),
-      'ensemble.release: unknown release "3.11.0" (known: 3.4.5–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0); "~3.11.0" simulates the nearest one, 3.9.5',
+      'ensemble.release: unknown release "3.11.0" (known: 3.4.0–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0); "~3.11.0" simulates the nearest one, 3.10.0',
     ],
     [
       withEnsemble('servers: 5, release: ▲newest'),
-      'ensemble.release: unknown release "newest" (known: 3.4.5–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0)',
+      'ensemble.release: unknown release "newest" (known: 3.4.0–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0)',
     ],
     [
       withEnsemble('servers: 5, variants: [▲half-is-quorum]'),

@@ -287,16 +287,16 @@ describe('a zoo.cfg', () => {
   });
 });
 
-it('~3.6.3 is the nearest known release, in an ensemble, for a server, and at a restart', () => {
+it('~3.6.9 is the nearest published release, in an ensemble, for a server, and at a restart', () => {
   const { ensemble, steps } = resolveScenario({
     zablab: 3,
-    ensemble: { servers: [1, { id: 2, release: '~3.8.2' }], release: '~3.6.3', clientExpiry: false },
+    ensemble: { servers: [1, { id: 2, release: '~3.8.2' }], release: '~3.6.9', clientExpiry: false },
     network: { partitions: 'stall' },
     steps: [
       { at: '0s', start: 'all' },
       { at: '1s', restart: 1, release: '~3.9.5' },
     ],
   }).run;
-  expect([ensemble.release, ensemble.servers[1]?.release]).toEqual(['3.6.4', '3.8.3']);
+  expect([ensemble.release, ensemble.servers[1]?.release]).toEqual(['3.6.4', '3.8.2']);
   expect(steps.at(-1)?.action).toMatchObject({ fault: { argument: { release: '3.9.5' } } });
 });

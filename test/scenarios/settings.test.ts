@@ -159,7 +159,7 @@ describe('a setting that cannot be made is answered with the option to blame and
     [['servers=0'], '--set servers: "0" is not an integer of at least 1'],
     [
       ['release=3.8'],
-      '--set release: unknown release "3.8" (known: 3.4.5–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0); "~3.8" simulates the nearest one, 3.8.6',
+      '--set release: unknown release "3.8" (known: 3.4.0–3.4.14, 3.5.0–3.5.10, 3.6.0–3.6.4, 3.7.0–3.7.2, 3.8.0–3.8.8, 3.9.0–3.9.7, 3.10.0); "~3.8" simulates the nearest one, 3.8.8',
     ],
     [[seed('')], '--seed: expected 1 to 64 characters, found 0'],
     [

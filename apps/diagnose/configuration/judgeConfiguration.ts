@@ -11,7 +11,6 @@ import { runScenario } from '../../../scenarios/run/run.ts';
 import { isListedIn } from '../../../scenarios/story/resolve/changedKeys.ts';
 import { say } from '../../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
-import { withMissingBugs } from '../../../search/needs/missingBugs.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
@@ -99,7 +98,7 @@ function runsOf(
   const { names, fixedInReleases: fixed = [] } = trial.knownBug() ?? {};
   const ofBug = names === undefined ? [] : [notice('failure', null, 'knownBug', { names, fixed })];
   const account = [
-    ...runScenario(withMissingBugs(resolveScenario(lost))).account,
+    ...runScenario(resolveScenario(lost)).account,
     ...accountOfNotices(ofBug),
     ...(calm === null ? [] : startEntries(story, calm)),
     ...failoverEntries(trial),

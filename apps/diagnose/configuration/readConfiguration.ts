@@ -1,6 +1,6 @@
 /** From the configuration files that an operator has to the `zoo.cfg` of each server. */
 import { nearestModelled } from '../../../model/nearestRelease.ts';
-import { isRelease } from '../../../model/release.ts';
+import { isRelease } from '../../../model/nearestRelease.ts';
 import { isSameHost } from '../../../model/configuration/zooCfg/address.ts';
 import { readerOf } from '../../../model/configuration/zooCfg/propertyNames.ts';
 import { isSettingKey, settingRows } from '../../../model/configuration/zooCfg/settings.ts';

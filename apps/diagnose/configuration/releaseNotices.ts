@@ -2,7 +2,7 @@
 import { isEarlier } from '../../../model/bugs/affected.ts';
 import { readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../../model/nearestRelease.ts';
-import { rulesOf } from '../../../model/release.ts';
+import { rulesOf } from '../../../model/bugs/ownRules.ts';
 import { judgeValue, kindOfKey } from '../../../scenarios/story/resolve/keyValues.ts';
 import { type Notice, notice } from './notices.ts';
 import type { SourcedLine } from './sourced.ts';

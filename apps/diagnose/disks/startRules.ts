@@ -1,10 +1,9 @@
 /** What decides whether a server starts from its files: the rules of its release, and its settings. */
-import { hasBug } from '../../../model/bugs/affected.ts';
-import type { ofRules } from '../../../model/bugs/ofRules.ts';
 import type { EnsembleConfig } from '../../../model/configuration/configuration.ts';
 import { FRAME_BYTES_MAX } from '../../../model/configuration/processSettings.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../../model/nearestRelease.ts';
-import { type ReleaseRules, rulesOf } from '../../../model/release.ts';
+import { rulesOf } from '../../../model/bugs/ownRules.ts';
+import type { ReleaseRules } from '../../../model/release.ts';
 import { readableBytes } from '../../../model/server/sessions/limits.ts';
 import { serviceRulesOf } from '../../../model/znodes/requests/serviceRules.ts';
 
@@ -47,22 +46,18 @@ export function startRulesOf(
 ): StartRules {
   const [release, modelled] = [releaseAsked(named), releaseMeant(named)];
   const rules = rulesOf(modelled);
-  // The nearest modelled release may be on the other side of a change: 3.9.3 for 3.9.2.
-  const isChanged = (rule: keyof typeof ofRules | 'ZOOKEEPER-2332'): boolean =>
-    !(hasBug(rule, release) ?? hasBug(rule, modelled));
   const { unknown } = serviceRulesOf(modelled);
   return {
     release,
     readsSuffixes: rules.readsSuffixes,
     snapshotSeals: rules.snapshotSeals,
-    adoptsEpochTmp: isChanged('adoptsEpochTmp'),
-    honoursEpochMark: !isChanged('honoursEpochMark'),
-    deletesEmptyLog: isChanged('ZOOKEEPER-2332'),
-    checksFolders: isChanged('checksFolders'),
-    gapsRefused: isChanged('gapsRefused'),
+    adoptsEpochTmp: rules.adoptsEpochTmp,
+    honoursEpochMark: rules.honoursEpochMark,
+    deletesEmptyLog: rules.deletesEmptyLog,
+    checksFolders: rules.checksFolders,
+    gapsRefused: rules.gapsRefused,
     needsSnapshot:
-      isChanged('startsWithSnapshot') &&
-      !(settings.snapshotTrustEmpty === true && isChanged('knowsTrustEmpty')),
+      rules.startsWithSnapshot && !(settings.snapshotTrustEmpty === true && rules.knowsTrustEmpty),
     isStandalone: settings.standalone === true,
     bytesMax: readableBytes(modelled, settings.juteMaxBuffer ?? FRAME_BYTES_MAX),
     types: new Set([

@@ -3,7 +3,7 @@
  * stories are run, and the first that gives the leaders and outages of the logs is taken.
  */
 import { nearestModelled } from '../../../model/nearestRelease.ts';
-import { isRelease } from '../../../model/release.ts';
+import { isRelease } from '../../../model/nearestRelease.ts';
 import type { AuthoredServerList } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';

@@ -1,7 +1,5 @@
 /** Faults that every ensemble meets sooner or later. A configuration is judged by them, and a remedy is tried against them. */
-import { bugsOnlyIn, isSpared } from '../../../model/bugs/affected.ts';
-import { hasBug, recoveryBoundMs, type Release, releases } from '../../../model/index.ts';
-import { releaseAsked } from '../../../model/nearestRelease.ts';
+import { recoveryBoundMs } from '../../../model/index.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
@@ -119,28 +117,17 @@ export function tryCommonFaults({
   const { connectToLearnerMasterLimit = settings.initLimit, maxNotificationInterval = 60_000 } = settings;
   const limits = { ...settings, startupMs, connectToLearnerMasterLimit, maxNotificationInterval };
   const boundS = recoveryBoundMs(limits) / 1_000;
-  const own = releaseAsked(ensemble.release);
-  // A bug of 3.6.0 that is fixed in 3.6.4, which the model runs for it, is looked for in the last release that has it.
-  const standIns = bugsOnlyIn(own, settings.release).flatMap(
-    (name) => releases.findLast((one) => hasBug(name, one)) ?? [],
-  );
-  const bugAfter = (restart: number, release: Release): KnownBug | null => {
-    const subject = { ...base, ensemble: { ...ensemble, release } };
-    const story = { ...subject, steps: [start, { at: at(0), restart }], until: at(10 + startupMs / 1_000) };
+  const bugAfter = (restart: number): KnownBug | null => {
+    const story = { ...base, steps: [start, { at: at(0), restart }], until: at(10 + startupMs / 1_000) };
     const run = played(story);
     if (run === null || (!isStuck(run) && run.violations.length === 0)) return null;
     const write = { at: at(11), write: { path: '/common', value: '1' } };
     const steps = [...story.steps, { at: at(10), settle: servers }, write];
     const longer = { ...story, steps, until: at(4 * boundS) };
     const [violation] = played(longer)?.violations ?? [];
-    const bug = violation && knownBugBehind(resolveScenario(longer), violation.property);
-    const isOwn = release === settings.release || bug?.names.every((name) => hasBug(name, own) === true);
-    return bug && isOwn === true && !isSpared(ensemble.release, bug) ? bug : null;
+    return violation === undefined ? null : knownBugBehind(resolveScenario(longer), violation.property);
   };
-  const knownBug = () =>
-    [...new Set([settings.release, ...standIns])]
-      .flatMap((release) => servers.slice(0, 5).map((id) => [id, release] as const))
-      .reduce<KnownBug | null>((bug, one) => bug ?? bugAfter(...one), null);
+  const knownBug = () => servers.slice(0, 5).reduce<KnownBug | null>((bug, id) => bug ?? bugAfter(id), null);
   if (calm === null || leader === undefined)
     return { calm, outcomes: [], isAlone, knownBug, loseLeader: () => null };
   const cast = { leader, follower: voters.find((id) => id !== leader), servers, at };

@@ -1,7 +1,7 @@
 /** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
-import { isEarlier, isSameLine, isSpared, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
-import { releaseAsked } from '../../../model/nearestRelease.ts';
+import { isEarlier, isSameLine, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
+import { isRelease } from '../../../model/nearestRelease.ts';
 import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { type Change, changed, type Tried, type Trials } from './trials.ts';
@@ -10,10 +10,6 @@ interface ReleaseChange extends Change {
   readonly kind: 'release';
   readonly release: Release;
   readonly better: Release;
-  /** The release that the story names, if the model runs another one for it. */
-  readonly own?: string;
-  /** The first release of that line with the fix, if `better` stands for it because it is not modelled. */
-  readonly nearest?: string;
 }
 
 export type ReleaseRemedy = Tried<ReleaseChange>;
@@ -36,23 +32,21 @@ export function releaseRemedy(trials: Trials, { hasBug = false } = {}): ReleaseR
   if (violation !== undefined) {
     // A release before the fix may hide the bug by chance.
     const bug = knownBugBehind(resolveScenario(story), violation.property);
-    if (bug === null || bug.fixedIn === null || isSpared(story.ensemble.release, bug)) return null;
-    const remedy = trials.first([bug.fixedIn, DEFAULT_RELEASE].map(changeTo));
-    const own = releaseAsked(story.ensemble.release);
-    const nearest = remedy?.better === bug.fixedIn ? nextFixing(bug.names, own) : null;
-    const isNearer = nearest !== null && nearest !== bug.fixedIn && isSameLine(nearest, own);
-    return remedy && { ...remedy, ...(own !== release && { own }), ...(isNearer && { nearest }) };
+    if (bug === null || bug.fixedIn === null) return null;
+    const next = nextFixing(bug.names, release);
+    const ofLine = isRelease(next) && isSameLine(next, release) ? [next] : [];
+    return trials.first([...new Set([...ofLine, bug.fixedIn, DEFAULT_RELEASE])].map(changeTo));
   }
   const newest = trials.first([changeTo(DEFAULT_RELEASE)]);
   if (newest === null) return null;
-  const later = releases
-    .slice(releases.indexOf(release) + 1)
-    .filter((one) => isUnlikeTheOneBefore(one) && !losesFixes(release, one));
+  const later = releases.filter(
+    (one) => isEarlier(release, one) && isUnlikeTheOneBefore(one) && !losesFixes(release, one),
+  );
   return trials.first(later.map(changeTo)) ?? newest;
 }
 
 /** Many releases behave the same. */
-const isUnlikeTheOneBefore = (release: Release): boolean => {
+const isUnlikeTheOneBefore = (release: (typeof releases)[number]): boolean => {
   const before = releases[releases.indexOf(release) - 1];
   return before === undefined || fixesAfter(before).join() !== fixesAfter(release).join();
 };

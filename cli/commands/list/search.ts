@@ -6,7 +6,7 @@ import { bugsLeftOutOf } from '../../../model/bugs/differences.ts';
 import { origins } from '../../../model/bugs/histories.ts';
 import { bugNamed } from '../../../model/bugs/lookup.ts';
 import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
-import { isPublished } from '../../../model/nearestRelease.ts';
+import { isRelease } from '../../../model/nearestRelease.ts';
 import { mistakeSentences } from '../../../model/bugs/sentences.ts';
 import { type InterventionVerb, interventionVerbs } from '../../../scenarios/story/intervention/verbs.ts';
 import { verbIn } from '../../../scenarios/story/verbs/all.ts';
@@ -52,8 +52,7 @@ function ofJira(number: string): Found {
 }
 
 /** @returns If the query is a release, the bugs of it that its simulation lacks. */
-export const leftOutOf = (query: string): readonly string[] =>
-  isPublished(query) ? bugsLeftOutOf(query) : [];
+export const leftOutOf = (query: string): readonly string[] => (isRelease(query) ? bugsLeftOutOf(query) : []);
 
 const storyOfBug = (name: string): Story | undefined =>
   all.find((story) => story.name === name.toLowerCase());
@@ -224,7 +223,7 @@ export function search(query: string): Found {
   const number = jiraNumberIn(query);
   if (number !== undefined) return ofJira(number);
   // The simulation of such a release has all its known bugs, so their stories are the answer.
-  if (isPublished(query) && leftOutOf(query).length === 0) {
+  if (isRelease(query) && leftOutOf(query).length === 0) {
     const shown = bugStories.filter((story) => hasBug(bugsOf(story)[0] ?? '', query) === true);
     return { stories: shown, verbs: [], bugs: [], isWeak: false };
   }

@@ -12,7 +12,7 @@ import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
 import type { Context } from '../../terminal/context.ts';
 import { unbroken } from '../../terminal/width.ts';
 import { realOutageTexts } from '../outages.ts';
-import { knownBugTexts, ownBugTexts } from '../releaseText.ts';
+import { knownBugTexts } from '../releaseText.ts';
 import { argumentEntry, argumentRecord } from './argument.ts';
 import { causesOf } from './causes.ts';
 import type { FailureRecord, InquiryRecord } from './record.ts';
@@ -75,7 +75,6 @@ export function inquiryPart(
       ...(budgetRanOut && { budgetRanOut }),
       ...(real !== null && { real }),
       story: lines !== null && lines.length <= linesMax ? lines : null,
-      ...(story.ensemble.release !== undefined && { release: story.ensemble.release }),
       ...(continuations !== undefined && { continuations }),
       ...(sought !== undefined && { sought }),
     },
@@ -124,9 +123,7 @@ export function harmlessTexts(failure: Failed, context: Context, isDetailed = fa
 
 export function bugTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {
   const { known = knownBug, switchedOn = [], ofRelease = [] } = inquiry?.mistake ?? {};
-  return known === null
-    ? knownBugTexts(null, context, switchedOn, (name) => ofRelease.includes(name))
-    : ownBugTexts(known, inquiry?.release, context);
+  return knownBugTexts(known, context, switchedOn, (name) => ofRelease.includes(name));
 }
 
 /** @returns The label of `mistakeTexts`: "bug", or "cause" if no bug is at fault. */

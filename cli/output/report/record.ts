@@ -21,7 +21,6 @@ import type { Step } from '../../../search/argument/step.ts';
 import type { Inquiry } from '../../../search/damage/inquiry.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import type { KnownBug } from '../../../scenarios/run/runResult.ts';
-import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
 import type { Path, Position } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import type { Explanation } from '../../../search/explain/explain.ts';
@@ -105,8 +104,6 @@ export interface InquiryRecord extends Pick<Inquiry, 'harms' | 'mistake' | 'need
   readonly procedure?: Required<LocalText>;
   /** A change with which the story was played, and did no such harm. Only where no bug is behind it. */
   readonly remedy?: Required<LocalText>;
-  /** As the story names it. */
-  readonly release?: Scenario['ensemble']['release'];
   /** How many continuations of the run were tried for a harm. */
   readonly continuations?: number;
   readonly sought?: HarmName;

@@ -1,6 +1,7 @@
 /** What a story says about an ensemble, from what a server reads in its files. */
 import { flagDefaults, type FlagName, flagNames, type Flags, flagsOf } from '../flags.ts';
-import { type Release, rulesOf } from '../../release.ts';
+import { rulesOf } from '../../bugs/ownRules.ts';
+import type { Release } from '../../release.ts';
 import { assert } from '../../../sim/index.ts';
 import type {
   EnsembleConfig,

@@ -6,7 +6,8 @@
  *
  * Source: `QuorumPeerConfig.parse`, `QuorumPeerMain.initializeAndRun`.
  */
-import { DEFAULT_RELEASE, rulesOf } from '../../release.ts';
+import { rulesOf } from '../../bugs/ownRules.ts';
+import { DEFAULT_RELEASE } from '../../release.ts';
 import { trim } from './javaText.ts';
 import { checkMembers } from './checkMembers.ts';
 import { checkServer, type OneServer } from './checkServer.ts';

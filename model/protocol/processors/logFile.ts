@@ -5,7 +5,7 @@
  */
 import type { Ticket } from '../../../sim/index.ts';
 import { isOn } from '../../bugs/variants.ts';
-import { rulesOf } from '../../release.ts';
+import { rulesOf } from '../../bugs/ownRules.ts';
 import type { StoredRecord } from '../../server/database/database.ts';
 import type { LogRecord } from '../../server/database/record.ts';
 import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';

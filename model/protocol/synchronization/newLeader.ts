@@ -19,7 +19,7 @@ import { appendToLog } from '../processors/logFile.ts';
 import { logRequest } from '../processors/syncProcessor.ts';
 import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';
 import type { NewLeaderStep } from '../../newLeaderStep.ts';
-import { rulesOf } from '../../release.ts';
+import { rulesOf } from '../../bugs/ownRules.ts';
 import type { Server } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';

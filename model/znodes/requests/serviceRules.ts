@@ -4,7 +4,9 @@
  * Source: the tagged sources of `PrepRequestProcessor`, `FinalRequestProcessor`, `MultiOperationRecord`, `WatchManager`, `Request`.
  */
 import type { Membership } from '../../configuration/membership.ts';
-import type { Release } from '../../release.ts';
+import { ofRequests } from '../../bugs/differences.ts';
+import { derivedRules, rulesByRelease } from '../../bugs/ownRules.ts';
+import type { ModelledRelease } from '../../release.ts';
 import type { Variants } from '../../bugs/variants.ts';
 import type { RequestType } from './request.ts';
 
@@ -152,7 +154,7 @@ const of37: ServiceRules = { ...of380, multiKeepsTypes: true };
 const of36: ServiceRules = { ...of380, unknown: ['whoAmI'], hardQuotas: false, readOnlyIsLocal: false };
 const of3414: ServiceRules = { ...of34, listsAreProtected: true };
 
-const rules: Readonly<Record<Release, ServiceRules>> = {
+const rules: Readonly<Record<ModelledRelease, ServiceRules>> = {
   '3.4.5': { ...of34, transactionPadding: 'none' },
   '3.4.6': of34,
   '3.4.9': of34,
@@ -180,7 +182,7 @@ const rules: Readonly<Record<Release, ServiceRules>> = {
   '3.10.0': of3100,
 };
 
-export const serviceRulesOf = (release: Release): ServiceRules => rules[release];
+export const serviceRulesOf = rulesByRelease(rules, (release) => derivedRules(release, rules, ofRequests));
 
 /** What a server is configured to do, in `zoo.cfg` or by a system property. */
 export interface ServiceSettings {

@@ -2,7 +2,7 @@
 import { fixesAfter, rulesOfFixes, suspectsIn } from '../../../model/bugs/fixes.ts';
 import { bugRecords } from '../../../model/bugs/lookup.ts';
 import { DEFAULT_RELEASE, openBugs, type Release, type VariantName } from '../../../model/index.ts';
-import { isRelease } from '../../../model/release.ts';
+import { isRelease } from '../../../model/nearestRelease.ts';
 import type { RunDescription as Story } from './resolved.ts';
 
 /** @param words - Of `ensemble.fixes`. A bug can be a variant under one name, and part of a release under another. */

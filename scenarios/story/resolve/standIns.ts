@@ -1,12 +1,14 @@
-/** The releases that a story names and the model does not have, for each of which it runs the nearest one. */
+/** The releases that a story names and that are not modelled: their rules come from a neighbour, and from the histories of bugs. */
 import { differencesOf } from '../../../model/bugs/differences.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../../model/nearestRelease.ts';
+import { isModelled } from '../../../model/release.ts';
 import type { Path, ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { originOf } from '../origin.ts';
 
 export interface StandIn {
   readonly own: string;
+  /** The release that runs. It is another only if `own` is not published. */
   readonly modelled: ReturnType<typeof releaseMeant>;
   /** Where the story first names it. */
   readonly path: Path;
@@ -14,7 +16,7 @@ export interface StandIn {
 
 export function standInFor(named: NamedRelease | undefined, path: Path): readonly StandIn[] {
   const [own, modelled] = [releaseAsked(named), releaseMeant(named)];
-  return own === modelled ? [] : [{ own, modelled, path }];
+  return isModelled(own) ? [] : [{ own, modelled, path }];
 }
 
 /** @returns Each release once: that of the ensemble, then those of servers and steps. */
@@ -36,7 +38,7 @@ const distinct = (all: readonly StandIn[]): readonly StandIn[] =>
 
 export const standInWarnings = (standIns: readonly StandIn[] = []): readonly ScenarioWarning[] =>
   distinct(standIns).flatMap(({ own, modelled, path }) => {
-    const differences = differencesOf(own, modelled);
+    const differences = differencesOf(own);
     if (differences === null) return [];
     return {
       path,

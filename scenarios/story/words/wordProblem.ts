@@ -1,5 +1,5 @@
 /** A word that is not in a closed list, and what was probably meant. */
-import { nearestRelease, releaseNamed } from '../../../model/index.ts';
+import { releaseNamed } from '../../../model/index.ts';
 import { publishedPatches } from '../../../model/nearestRelease.ts';
 import type { WordKind } from '../../text/mistakes/errors.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
@@ -33,5 +33,5 @@ const publishedRanges = (): readonly string[] =>
 /** @returns What is wrong with the name of a release that is not known, and which one to use. */
 export const unknownRelease = (word: string): Mistake => ({
   id: 'error.unknownRelease',
-  params: { word: clip(word), nearest: nearestRelease(word), known: publishedRanges() },
+  params: { word: clip(word), nearest: releaseNamed(`~${word}`), known: publishedRanges() },
 });

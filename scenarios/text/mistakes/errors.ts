@@ -1,5 +1,5 @@
 /** Errors in the form of a story: English. Each says what was found and what was expected. */
-import { type Differences, ofRequests } from '../../../model/bugs/differences.ts';
+import type { Differences } from '../../../model/bugs/differences.ts';
 import { alternatives, count } from '../format.ts';
 
 /** The kinds of value a story is made of. */
@@ -83,16 +83,10 @@ export const known = (words: readonly string[], most = 24): string =>
     ? words.join(', ')
     : `${words.slice(0, most).join(', ')}, and ${words.length - most} more`;
 
-/** A change of a request has no story that `list` could show, so its name comes with a few words. */
-function described(name: string): string {
-  const change = ofRequests.find((one) => one.name === name);
-  return change === undefined ? name : `${name} (${change.before})`;
-}
-
 export interface UnknownRelease {
   readonly word: string;
-  /** The known release to use instead, and whether the two behave the same. */
-  readonly nearest: { readonly release: string; readonly isAlike: boolean } | null;
+  /** The known release to use instead. */
+  readonly nearest: string | null;
   readonly known: readonly string[];
 }
 
@@ -135,19 +129,11 @@ export const errorsInEnglish = {
       : `unknown ${kinds[p.kind]} "${p.word}": did you mean "${p.suggestion}"?`,
   'error.releaseAsNumber': () => 'a release has three numbers, such as 3.9.5',
   'error.unknownRelease': (p: UnknownRelease) =>
-    `unknown release "${p.word}" (known: ${known(p.known)})${p.nearest === null ? '' : `; "~${p.word}" simulates the nearest one, ${p.nearest.release}`}`,
+    `unknown release "${p.word}" (known: ${known(p.known)})${p.nearest === null ? '' : `; "~${p.word}" simulates the nearest one, ${p.nearest}`}`,
   'release.differs': (p: Differences & { own: string; modelled: string }) =>
-    [
-      `${p.own} is simulated as ${p.modelled}`,
-      ...(p.has.length === 0 ? [] : [`Of the two, only ${p.own} has ${known(p.has.map(described), 6)}`]),
-      ...(p.lacks.length === 0
-        ? []
-        : [
-            `Only ${p.modelled} has ${known(p.lacks.map(described), 6)}, so a failure of that kind is not one of ${p.own}`,
-          ]),
-      ...(p.isChecked ? [] : [`What ${p.lacks.length === 0 ? '' : 'else '}differs is not known`]),
-      ...(p.isChecked && p.has.length > 0 ? [`Try: zablab list ${p.own}`] : []),
-    ].join('. '),
+    p.isChecked
+      ? `${p.own} has ${known(p.leftOut, 6)}, which zablab does not simulate. Try: zablab list ${p.own}`
+      : `${p.own} is simulated ${p.own === p.modelled ? 'with its known bugs' : `as ${p.modelled}`}. What else differs is not known`,
   'error.oneKeyOf': (p: { role: KeyRole; keys: readonly string[] }) =>
     ({
       moment: `this step has no time: add ${alternatives(p.keys, 'en')}`,

@@ -82,9 +82,9 @@ describe('the story without a file', () => {
     expect(await documentOf('run', '--set', 'weight.3=0')).toMatchObject({ leader: 2 });
   });
 
-  it('says in which bugs a release differs from the one that runs for it', async () => {
+  it('says which bugs of a release are not simulated', async () => {
     expect((await zablab(['run', '--release', '~3.4.10'], here)).err).toMatch(
-      /3\.4\.10 is simulated as 3\.4\.14\..* Only 3\.4\.14 has ZOOKEEPER-4712/,
+      /3\.4\.10 has ZOOKEEPER-1861, .* which zablab does not simulate/,
     );
   });
 });

@@ -60,7 +60,7 @@ it('a server that has exited is not shrunk to one that was killed', async () => 
 
 it('a long story does not pass where a short one has no verdict', async () => {
   const { code, out } = await typed('run', 'long.yaml');
-  expect([code, out]).toEqual([3, expect.stringContaining('fails with ZOOKEEPER-3756')]);
+  expect([code, out]).toEqual([1, expect.stringContaining('ZooKeeper 3.6.0')]);
 });
 
 it('a stopped procedure is explained, and shrunk with its reason', async () => {

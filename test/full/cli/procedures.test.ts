@@ -132,7 +132,7 @@ it.each([
   ['roll: all, zooCfgFile: others.cfg, atMost: 1s, apart: 0s', undefined, 1, 'the procedure stops'],
   ['restart: 1, release: ~3.5.10, zooCfgFile: clients.cfg', 'zooCfgFile: old.cfg, release: 3.4.14', 0, '✓'],
   ['start: 4', 'servers: 3, spare: [4], tickTime: 200', 0, 'reconfigEnabled=true'],
-  ['kill: 1', 'servers: 3, release: ~3.6.1, tickTime: 200', 0, '3.6.1 is simulated as 3.6.2'],
+  ['kill: 1', 'servers: 3, release: ~3.6.9, tickTime: 200', 0, '3.6.9 is simulated as 3.6.4'],
   ['start: [2, 3], zooCfgFile: old.cfg', 'zooCfgFile: alone.cfg', 1, 'runs standalone'],
   ['roll: all, zooCfgFile: swapped.cfg', undefined, 2, 'the address of server 3'],
   ['restart: 1, zooCfgFile: folder.cfg', undefined, 3, 'the rollout changes dataDir'],

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { ofRequests } from '../../../model/bugs/differences.ts';
 import { type Release, type ReleaseRules, releases } from '../../../model/index.ts';
-import { rulesOf } from '../../../model/release.ts';
+import { rulesOf } from '../../../model/bugs/ownRules.ts';
 import { groupBy } from '../../../sim/data/groupBy.ts';
 import { table, wrap } from './markdown.ts';
 

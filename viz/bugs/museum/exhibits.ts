@@ -1,5 +1,5 @@
 /** The bugs of the museum: one for each story of a bug, the gravest harm first. The build writes their values in place of this module. */
-import { originOf } from '../../../model/bugs/affected.ts';
+import { isEarlier, originOf } from '../../../model/bugs/affected.ts';
 import { bugRecords, DEFAULT_RELEASE, hasBug, releases } from '../../../model/index.ts';
 import { claimNamed } from '../../../model/properties/all.ts';
 import { type DamageKind, harms } from '../../../model/properties/harm.ts';
@@ -27,8 +27,7 @@ function exhibitFor(story: Story): Exhibit {
   if (record === undefined) throw new Error(`the story ${name} has no variant, and no bug has its name`);
   const names = record.jiraIds.length === 0 ? [record.name] : record.jiraIds;
   const later =
-    releases.slice(releases.indexOf(release) + 1).find((one) => hasBug(record.name, one) === false) ??
-    DEFAULT_RELEASE;
+    releases.find((one) => isEarlier(release, one) && hasBug(record.name, one) === false) ?? DEFAULT_RELEASE;
   const { kind } = originOf(record.name) ?? {};
   return {
     story: name,

@@ -1,19 +1,7 @@
 /** Errors in the form of a story: Chinese. */
-import type { ofRequests } from '../../../../model/bugs/differences.ts';
 import type { Translation } from '../../catalogue.ts';
 import type { errorsInEnglish, Thing, WordKind } from '../errors.ts';
 import { alternatives } from '../../format.ts';
-
-const before: Readonly<Record<string, string>> = {
-  'CVE-2019-0201': 'getACL 不需要权限',
-  'ZOOKEEPER-4026': 'multi 中的 create2 不返回 stat',
-  'CVE-2026-59739': '恢复的监视不检查 ACL',
-  'CVE-2026-79993': 'deleteContainer 不检查 ACL',
-  'CVE-2026-100235': '请求不考虑待提交的 setACL',
-  'CVE-2026-100302': 'multiRead 没有上限',
-} satisfies Record<(typeof ofRequests)[number]['name'], string>;
-
-const described = (name: string): string => (name in before ? `${name}（${before[name]}）` : name);
 
 const things: Readonly<Record<Thing, string>> = {
   text: '文本',
@@ -103,17 +91,11 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
       : `未知的${kinds[p.kind]} “${p.word}”：是否想写 “${p.suggestion}”？`,
   'error.releaseAsNumber': () => '版本号由三个数字组成，例如 3.9.5',
   'error.unknownRelease': (p) =>
-    `未知的版本 “${p.word}”（可用：${known(p.known)}）${p.nearest === null ? '' : `；“~${p.word}” 会模拟最接近的 ${p.nearest.release}`}`,
+    `未知的版本 “${p.word}”（可用：${known(p.known)}）${p.nearest === null ? '' : `；“~${p.word}” 会模拟最接近的 ${p.nearest}`}`,
   'release.differs': (p) =>
-    [
-      `${p.own} 按 ${p.modelled} 模拟`,
-      ...(p.has.length === 0 ? [] : [`两者之中，只有 ${p.own} 存在 ${known(p.has.map(described), 6)}`]),
-      ...(p.lacks.length === 0
-        ? []
-        : [`只有 ${p.modelled} 存在 ${known(p.lacks.map(described), 6)}，这类失败与 ${p.own} 无关`]),
-      ...(p.isChecked ? [] : [`${p.lacks.length === 0 ? '两者的' : '其他'}差别未知`]),
-      ...(p.isChecked && p.has.length > 0 ? [`试试：zablab list ${p.own}`] : []),
-    ].join('。'),
+    p.isChecked
+      ? `${p.own} 存在 ${known(p.leftOut, 6)}，zablab 不模拟这些缺陷。试试：zablab list ${p.own}`
+      : `${p.own} ${p.own === p.modelled ? '带着其已知缺陷' : `按 ${p.modelled} `}模拟。其他差别未知`,
   'error.oneKeyOf': (p) =>
     ({
       moment: `该步骤没有时刻：请加上 ${alternatives(p.keys, 'zh-CN')}`,

@@ -129,7 +129,7 @@ it('a zoo.cfg alone does not show that its data last', async () => {
 it.each([
   ['3.5.6', /meets ZOOKEEPER-2164: .* fixed in 3\.5\.8, 3\.6\.1 and 3\.7\.0/],
   ['3.5.9', /^This configuration is sound/],
-  ['~3.6.0', /meets ZOOKEEPER-2164: .* 3\.6\.0 is simulated as 3\.6\.2\. Of the two, only 3\.6\.0 has /],
+  ['~3.6.0', /meets ZOOKEEPER-2164: .* 3\.6\.0 has ZOOKEEPER-3758/],
   ['~3.6.1', /^This configuration is sound/],
 ])('servers of %s that list themselves as 0.0.0.0', async (release, said) => {
   const cfg = zooCfg().replace('zk-0.zk', '0.0.0.0');

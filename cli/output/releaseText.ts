@@ -1,8 +1,7 @@
 /** What the output says about a release: whether it has zablab's fixes, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
 import type { StartArgument } from '../../model/configuration/configuration.ts';
-import { isSpared, originOf } from '../../model/bugs/affected.ts';
-import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/nearestRelease.ts';
+import { originOf } from '../../model/bugs/affected.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { historyText, mistakeText, shortBugText } from '../../scenarios/text/bugs.ts';
@@ -21,12 +20,11 @@ export const english = {
   'release.othersFixed': (p: { release: string }) => `${p.release} with zablab's fixes of the other bugs`,
   'release.tested': (p: { releases: string; fixes: readonly string[] }) =>
     `ZooKeeper ${p.releases}${p.fixes.length === 0 ? '' : ` (fixes: ${p.fixes.join(', ')})`}`,
-  'release.spared': (p: { own: string; modelled: string; bug: string }) =>
-    `none in ${p.own}: the model ran ${p.modelled} in its place, where the cause is ${p.bug}`,
   'release.ofStory': (p: { name: string; history: string }) => `${p.name}: ${p.history}`,
   'release.stillOn': (p: { option: string }) =>
     `--bugs fixed does not remove a bug that the story injects under "variants". To run with the fix, add ${p.option}`,
-  'release.standIn': (p: { own: string; modelled: string }) => `${p.own} (simulated as ${p.modelled})`,
+  'release.standIn': (p: { own: string; modelled: string }) =>
+    p.own === p.modelled ? p.own : `${p.own} (simulated as ${p.modelled})`,
   'release.quorumOfOne': (p: { server: number }) =>
     `Server ${p.server} lists only itself, and runs here as with standaloneEnabled=false. By default ZooKeeper runs it standalone, without a new epoch; for that, give the step of a story file a zooCfg without servers.`,
   'release.several': (p: { bugs: readonly string[] }) => p.bugs.join('; '),
@@ -66,7 +64,7 @@ export function testedText(story: Scenario, context: Context): string {
 export const assumedTexts = (assumed: ResolvedScenario['assumed'] = {}): readonly string[] =>
   Object.entries(assumed).map((setting) => setting.join('='));
 
-/** @returns "3.9.6 (simulated as 3.9.5)". Releases of single servers follow, if they are not modelled. */
+/** @returns "3.9.8 (simulated as 3.9.7)". Releases of single servers follow, if they are not modelled. */
 export function releaseText(
   release: string,
   standIns: ResolvedScenario['standIns'] = [],
@@ -126,21 +124,6 @@ export const knownBugTexts = (
   bug === null
     ? switchedOn.map((name) => mistakeText(name, context.language, isOwn(name) ? 'release' : 'switchedOn'))
     : bug.names.map((name) => mistakeText(name, context.language));
-
-/** @param release - As the story names it. The model may have run another one, with a bug that this one lacks. */
-export function ownBugTexts(
-  bug: KnownBug | null,
-  release: NamedRelease | undefined,
-  context: Context,
-): readonly string[] {
-  const [own, modelled] = [releaseAsked(release), releaseMeant(release)];
-  if (bug === null || ownBug(bug, release) !== null) return knownBugTexts(bug, context);
-  return [context.text(releaseMessage('release.spared', { own, modelled, bug: shortText(bug, context) }))];
-}
-
-/** @returns Null if only the release that the model ran has the bug, and not the one that the story names. */
-export const ownBug = (bug: KnownBug | null, release: NamedRelease | undefined): KnownBug | null =>
-  bug !== null && isSpared(release, bug) ? null : bug;
 
 const shortText = ({ names }: KnownBug, context: Context): string =>
   context.text(

@@ -1,5 +1,5 @@
 /** Texts that only `zablab run` prints. */
-import { grouped, list } from '../../scenarios/text/format.ts';
+import { count, grouped, list } from '../../scenarios/text/format.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { chinese } from './zh-CN/runTexts.ts';
 
@@ -76,7 +76,7 @@ export const english = {
   'next.servers': (p: { servers: number }) => `the same story with ${p.servers} servers`,
   'next.seed': () => 'the same story with other delays',
   'next.leftOut': (p: { release: string; bugs: number }) =>
-    `${p.release} has ${p.bugs} known bugs that were not simulated`,
+    `${p.release} has ${count(p.bugs, 'known bug')} that ${p.bugs === 1 ? 'was' : 'were'} not simulated`,
   'next.story': () => 'another story',
   'next.detail': () => 'all messages and decisions',
   'text.because': (p: { why: string }) => `: ${p.why}`,

@@ -2,7 +2,7 @@
  * What a story says of a disk, as log records, snapshot and epoch files. The transaction with a given zxid is the same on every disk that has
  * it, as it would be had a leader once proposed it.
  */
-import { rulesOf } from '../release.ts';
+import { rulesOf } from '../bugs/ownRules.ts';
 import { type InitialDiskContents, SharedLog } from '../../sim/index.ts';
 import {
   type EnsembleConfig,

@@ -1,5 +1,5 @@
 /** Branches of the model: a small ensemble with short timeouts starts, and any fault may follow. */
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';

@@ -4,7 +4,7 @@
  */
 import { type EnsembleConfig, releaseMeant } from '../../model/index.ts';
 import { CONFIG_PATH } from '../../model/configuration/membership.ts';
-import { rulesOf } from '../../model/release.ts';
+import { rulesOf } from '../../model/bugs/ownRules.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type {

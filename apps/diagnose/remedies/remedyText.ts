@@ -53,12 +53,8 @@ export function changeText(before: Measured, remedy: Remedy, { tickTime }: Ticki
         id: 'remedy.restarts',
         params: { everyUs: remedy.everyUs, betterUs: remedy.betterUs, ...effect },
       };
-    case 'release': {
-      const { own: release = remedy.release, better, nearest } = remedy;
-      return nearest === undefined
-        ? { id: 'remedy.release', params: { release, better, ...effect } }
-        : { id: 'remedy.nearestRelease', params: { release, better, nearest, ...effect } };
-    }
+    case 'release':
+      return { id: 'remedy.release', params: { release: remedy.release, better: remedy.better, ...effect } };
     case 'server':
       if (remedy.wasAlone) return { id: 'remedy.threeServers', params: effect };
       return { id: 'remedy.server', params: { server: remedy.server, group: remedy.group, ...effect } };

@@ -3,6 +3,7 @@
  *
  * Source: `ZxidUtils.makeZxid`.
  */
+import { unboxed } from '../sim/data/unboxed.ts';
 import { assert } from '../sim/index.ts';
 
 export type Zxid = number;
@@ -31,9 +32,9 @@ export function makeZxid(epoch: number, counter: number): Zxid {
 }
 
 /** @returns The epoch; −1 for the untrusted zxid, as ZooKeeper's arithmetic shift gives. */
-export const epochOf = (zxid: Zxid): number => Math.floor(zxid / COUNTERS_PER_EPOCH);
+export const epochOf = (zxid: Zxid): number => unboxed(Math.floor(zxid / COUNTERS_PER_EPOCH));
 
-export const counterOf = (zxid: Zxid): number => zxid - epochOf(zxid) * COUNTERS_PER_EPOCH;
+export const counterOf = (zxid: Zxid): number => unboxed(zxid - epochOf(zxid) * COUNTERS_PER_EPOCH);
 
 /** @returns `0x100000002`, as ZooKeeper's log prints it. */
 export function zxidAsHex(zxid: Zxid): string {

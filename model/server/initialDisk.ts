@@ -3,6 +3,7 @@
  * it, as it would be had a leader once proposed it.
  */
 import { rulesOf } from '../bugs/ownRules.ts';
+import { unboxed } from '../../sim/data/unboxed.ts';
 import { type InitialDiskContents, SharedLog } from '../../sim/index.ts';
 import {
   type EnsembleConfig,
@@ -40,7 +41,7 @@ export function initialDiskOf(
   const current = currentEpoch ?? epochOf(Math.max(0, zxids.at(-1) ?? base));
   return {
     log,
-    cells: { currentEpoch: current, acceptedEpoch: acceptedEpoch ?? current },
+    cells: { currentEpoch: unboxed(current), acceptedEpoch: unboxed(acceptedEpoch ?? current) },
     files: isUsed ? { [snapshotFile(base)]: snapshot } : {},
   };
 }

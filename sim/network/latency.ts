@@ -1,5 +1,6 @@
 /** How long things take: distributions over integer microseconds, drawn from integer tables (no logarithm, no power). */
 import { assert } from '../assert.ts';
+import { unboxed } from '../data/unboxed.ts';
 import { drawBelow, drawUint32, type Stream } from '../randomness/random.ts';
 import { EXPONENTIAL_MILLI } from './latencyTable.ts';
 
@@ -50,9 +51,9 @@ const TAIL_DEPTH_MAX = 4;
 
 /** @returns A latency in integer microseconds, at least 0. Constant latencies draw nothing. */
 export function drawLatency(latency: Latency, stream: Stream): number {
-  if (latency.kind === 'constant') return latency.us;
-  if (latency.kind === 'uniform') return uniform(latency.minUs, latency.maxUs, stream);
-  return drawSkewed(latency, stream);
+  if (latency.kind === 'constant') return unboxed(latency.us);
+  if (latency.kind === 'uniform') return unboxed(uniform(latency.minUs, latency.maxUs, stream));
+  return unboxed(drawSkewed(latency, stream));
 }
 
 type Skewed = Exclude<Latency, { readonly kind: 'constant' | 'uniform' }>;
@@ -90,7 +91,7 @@ export function longestUs(latency: Latency): number {
 
 /** @returns Its mean, in microseconds. */
 export function meanUs(latency: Latency): number {
-  if (latency.kind === 'constant') return latency.us;
+  if (latency.kind === 'constant') return unboxed(latency.us);
   if (latency.kind === 'uniform') return (latency.minUs + latency.maxUs) / 2;
   if (latency.kind === 'exponential') return (latency.minUs ?? 0) + latency.meanUs;
   if (latency.kind === 'heavyTailed') return 2 * latency.minUs;

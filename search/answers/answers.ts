@@ -35,7 +35,7 @@ const EVENTS_FOR_WINDOWS = 40_000;
 
 /**
  * Gives each answer as soon as it is known. A caller that has waited long enough stops asking for the next.
- * @param depth - `brief`: the timing of each fault takes the place of the seeds and the windows.
+ * @param depth - `brief`: the timing of each fault takes the place of the seeds and the windows, and no search is repeated.
  */
 export async function* answersTo(
   found: Found,
@@ -70,6 +70,7 @@ export async function* answersTo(
   yield { about: 'healing', after, needsLaterSteps, isSplit: harm === 'split-brain' };
 
   const { find, isChosen } = searching.plan;
-  if (find === harm && drawn.kept > 0 && isChosen !== true)
-    yield* new OtherSearches({ ...found, examined }, harm, searching).answers(depth);
+  if (find !== harm || drawn.kept === 0 || isChosen === true) return;
+  const others = new OtherSearches({ ...found, examined }, harm, searching);
+  yield* depth === 'brief' ? others.briefAnswers() : others.searchedAnswers();
 }

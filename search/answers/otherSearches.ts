@@ -1,4 +1,4 @@
-/** Repeats a search without the user's procedure, without the bug that it has found, and with precautions. */
+/** Replays a harm, and repeats its search, without the user's procedure, without the bug that it has found, and with precautions. */
 import type { Answer } from '../../scenarios/run/experiment.ts';
 import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -11,6 +11,7 @@ import { EVENTS_OF_RUN, LEVELS_MAX } from '../fewest/levelSearch.ts';
 import { harmAfter, seedsWithHarm, withTimeToSpare } from '../fewest/windows.ts';
 import { LEVEL_RUNS } from '../guided/spans.ts';
 import { withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
+import { isValid } from '../shrink/removeContradictions.ts';
 import { withoutClaims } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import type { Case } from '../subjects/cases.ts';
@@ -36,7 +37,7 @@ export interface OtherSearch {
 
 /** Of one more search for the same harm. */
 export interface Result {
-  /** Null: it was left out, because it would take too long or adds nothing to a brief answer. */
+  /** Null: it was left out, because it would take too long or the answer is brief. */
   readonly found: boolean | null;
   readonly runs: number;
   readonly maxFaults: number | null;
@@ -55,15 +56,17 @@ export type OtherAnswer =
       readonly about: 'procedure';
       readonly isNone: boolean;
       readonly foundWithout: boolean | null;
-      /** Null: the faults do the harm without the procedure, or the procedure does it without faults. */
+      /** Whether the same faults do the harm without the procedure. */
+      readonly withoutIt: Answer;
+      /** Null: the replay has settled the question, or the answer is brief. */
       readonly search: Result | null;
       /** The harm comes from two lists of voters, and the same faults do not do it without the procedure. */
-      readonly isOfItsVoters?: boolean;
+      readonly isOfItsVoters: boolean;
     }
   | { readonly about: 'beyond'; readonly fixed: readonly string[]; readonly search: Result }
   | {
       readonly about: 'precaution';
-      /** The last one that was tried, if its search has found nothing. */
+      /** The last one that was tried, if its search has found nothing, or in a brief answer its replays. */
       readonly change: Change | null;
       readonly search: Result | null;
       /** `instead`: other harms that the same faults do with the change. */
@@ -74,6 +77,8 @@ export type OtherAnswer =
         readonly helpsWithoutFaults: boolean;
       })[];
     };
+
+type About<Topic> = Extract<OtherAnswer, { readonly about: Topic }>;
 
 /** For all these searches together. A limit in events gives the same answers on each machine. */
 const EVENTS = 2_500_000;
@@ -101,39 +106,47 @@ export class OtherSearches {
     this.level = group.first.index < LEVEL_RUNS ? Math.max(1, faultsOf(drawn)) : null;
   }
 
-  /** @param depth - `brief`: no search without the procedure if the argument has already put the harm down to it. */
-  async *answers(depth: 'brief' | 'exact'): AsyncGenerator<OtherAnswer> {
-    const procedure = await this.procedure(depth);
+  /** The answers that replays of the story give. The user gets the command of the search that would test the precaution. */
+  *briefAnswers(): Generator<OtherAnswer> {
+    const procedure = this.replayWithoutProcedure();
+    yield procedure;
+    yield this.replayedPrecaution(procedure.foundWithout === true);
+  }
+
+  async *searchedAnswers(): AsyncGenerator<OtherAnswer> {
+    const procedure = await this.searchWithoutProcedure();
     yield procedure;
     const { foundWithout, search, isNone } = procedure;
     const own = this.found.examined.mistake?.known?.names ?? [];
     if (foundWithout && !isNone) yield* this.beyond(search?.bugs ?? own);
     // Another order of steps can still help if the ensemble alone needs more faults.
     const isOfEnsemble = foundWithout === true && (search?.faults ?? 0) <= (this.level ?? Infinity);
-    const precaution = await this.precaution(isOfEnsemble);
+    const precaution = await this.searchedPrecaution(isOfEnsemble);
     yield precaution;
     // The procedure may do the harm without that bug, too.
     if (!foundWithout && precaution.change === null && this.left >= LEVEL_RUNS * EVENTS_OF_RUN)
       yield* this.beyond(own);
   }
 
-  private async procedure(depth: 'brief' | 'exact') {
+  private replayWithoutProcedure(): About<'procedure'> {
     const plain = withoutProcedure(this.own);
     const withoutIt = plain === null ? 'remains' : this.harmWith(plain, this.drawn);
-    const isSame = withoutIt === 'remains';
-    const isOfItsVoters = withoutIt === 'gone' && this.found.examined.argument?.at(-1)?.fails === 'overlap';
-    const isLeftOut = isOfItsVoters && depth === 'brief';
-    const search =
-      plain === null || isSame || faultsOf(this.drawn) === 0
-        ? null
-        : await this.search(withEnsemble(plain, { spare: undefined }), 'without-procedure', [], isLeftOut);
+    const isSettled = withoutIt === 'remains' || faultsOf(this.drawn) === 0;
     return {
       about: 'procedure',
       isNone: plain === null,
-      foundWithout: search ? search.found : isSame,
-      search,
-      isOfItsVoters,
-    } as const;
+      foundWithout: isSettled ? withoutIt === 'remains' : null,
+      withoutIt,
+      search: null,
+      isOfItsVoters: withoutIt === 'gone' && this.found.examined.argument?.at(-1)?.fails === 'overlap',
+    };
+  }
+
+  private async searchWithoutProcedure(): Promise<About<'procedure'>> {
+    const [replayed, plain] = [this.replayWithoutProcedure(), withoutProcedure(this.own)];
+    if (plain === null || replayed.foundWithout !== null) return replayed;
+    const search = await this.search(withEnsemble(plain, { spare: undefined }), 'without-procedure');
+    return { ...replayed, foundWithout: search.found, search };
   }
 
   private async *beyond(fixed: readonly string[]): AsyncGenerator<OtherAnswer> {
@@ -141,23 +154,52 @@ export class OtherSearches {
       yield { about: 'beyond', fixed, search: await this.search(this.own, 'procedure', fixed) };
   }
 
-  private async precaution(isOfEnsemble: boolean) {
+  /** The precautions with which no replay of the story has the harm. */
+  private *promising(isOfEnsemble: boolean): Generator<Precaution> {
+    for (const precaution of precautionsFor(this.own, this.found.examined)) {
+      const { kind, story } = precaution;
+      if (isOfEnsemble && ['oneByOne', 'inRounds', 'leaderLast', 'slower'].includes(kind)) continue;
+      if (!shifted(this.drawn, story).some((drawn) => this.harmWith(story, drawn) === 'remains'))
+        yield precaution;
+    }
+  }
+
+  private replayedPrecaution(isOfEnsemble: boolean): About<'precaution'> {
     const tried = [];
-    for (const { story, ...change } of precautionsFor(this.own, this.found.examined)) {
-      if (isOfEnsemble && ['oneByOne', 'inRounds', 'leaderLast', 'slower'].includes(change.kind)) continue;
-      if (shifted(this.drawn, story).some((one) => this.harmWith(story, one) === 'remains')) continue;
+    for (const { story, ...change } of this.promising(isOfEnsemble)) {
+      const harmedSeeds = this.harmedSeedsWithoutFaults(story);
+      if (harmedSeeds !== undefined && harmedSeeds > 0) continue;
+      // Faults that do not fit the changed steps are not played, which shows nothing.
+      const helps = isValid(withAdded(story, this.drawn)) && this.harmWith(story, this.drawn) === 'gone';
+      const search = this.planned(story, 'precaution').result;
+      const instead = helps ? this.harmsWith(story) : [];
+      tried.push({ ...change, search, instead, helpsWithoutFaults: harmedSeeds === 0 });
+      if (helps) return { about: 'precaution', change, search, tried };
+    }
+    return { about: 'precaution', change: null, search: tried[0]?.search ?? null, tried };
+  }
+
+  private async searchedPrecaution(isOfEnsemble: boolean): Promise<About<'precaution'>> {
+    const tried = [];
+    for (const { story, ...change } of this.promising(isOfEnsemble)) {
       const search = await this.search(story, 'precaution');
       const helps = search.found === false;
-      const instead = harmNames.filter(
-        (harm) => helps && this.harmWith(story, this.drawn, harm) === 'remains',
-      );
-      const helpsWithoutFaults =
-        faultsOf(this.drawn) === 0 &&
-        seedsWithHarm(withTimeToSpare(withAdded(story, this.drawn)), this.harm)?.harmed === 0;
+      const instead = helps ? this.harmsWith(story) : [];
+      const helpsWithoutFaults = this.harmedSeedsWithoutFaults(story) === 0;
       tried.push({ ...change, search, instead, helpsWithoutFaults });
-      if (helps) return { about: 'precaution', change, search, tried } as const;
+      if (helps) return { about: 'precaution', change, search, tried };
     }
-    return { about: 'precaution', change: null, search: null, tried } as const;
+    return { about: 'precaution', change: null, search: null, tried };
+  }
+
+  private harmsWith(other: Scenario): readonly HarmName[] {
+    return harmNames.filter((harm) => this.harmWith(other, this.drawn, harm) === 'remains');
+  }
+
+  /** @returns Undefined if the harm needs added faults, or if a run has too many events. */
+  private harmedSeedsWithoutFaults(other: Scenario): number | undefined {
+    if (faultsOf(this.drawn) > 0) return undefined;
+    return seedsWithHarm(withTimeToSpare(withAdded(other, this.drawn)), this.harm)?.harmed;
   }
 
   /** Whether the steps that were added to a run do the harm in another story, too. */
@@ -166,16 +208,11 @@ export class OtherSearches {
   }
 
   /**
-   * It goes to the end of the level of the harm, or twice as far as the guided search went. Without the procedure it has one more level,
+   * A search goes to the end of the level of the harm, or twice as far as the guided search went. Without the procedure it has one more level,
    * and with bugs set aside all. A precaution gets more runs, because it may make the story longer.
-   * @param isLeftOut - It is not done, but uses up its share of the events, so that the same searches follow.
+   * @returns The search, and its result for as long as it is not done.
    */
-  private async search(
-    story: Scenario,
-    name: OtherSearch['name'],
-    bugs: readonly string[] = [],
-    isLeftOut = false,
-  ): Promise<Result> {
+  private planned(story: Scenario, name: OtherSearch['name'], bugs: readonly string[] = []) {
     const { found, harm: find, level, searching } = this;
     const given = searching.options;
     const more = bugs.length > 0 ? LEVELS_MAX : Number(name === 'without-procedure');
@@ -189,7 +226,8 @@ export class OtherSearches {
     const accept = [...new Set([...(given.accept ?? []), ...bugs])];
     const search = { name, runs, options: { story, find, verbs: given.verbs, maxFaults, accept } };
     const command = searching.commandOf?.(search) ?? null;
-    const result = {
+    const result: Result = {
+      found: null,
       runs,
       maxFaults: maxFaults ?? null,
       command,
@@ -197,12 +235,20 @@ export class OtherSearches {
       bugs: [],
       needsProcedure: null,
     };
-    const ofLevels = EVENTS_OF_RUN * Math.min(runs, LEVEL_RUNS);
+    return { search, result };
+  }
+
+  private async search(
+    story: Scenario,
+    name: OtherSearch['name'],
+    bugs?: readonly string[],
+  ): Promise<Result> {
+    const { harm: find, level, searching } = this;
+    const { search, result } = this.planned(story, name, bugs);
+    const ofLevels = EVENTS_OF_RUN * Math.min(search.runs, LEVEL_RUNS);
     const expected = ofLevels + (level === null ? 3 * Math.max(0, searching.events - ofLevels) : 0);
-    const isAffordable = expected <= this.left;
-    if (isAffordable && isLeftOut) this.left -= expected;
-    const tally = isAffordable && !isLeftOut ? await searching.play(search) : null;
-    if (tally === null) return { ...result, found: null };
+    const tally = expected <= this.left ? await searching.play(search) : null;
+    if (tally === null) return result;
     this.left -= tally.events;
     const drawn = tally.harmed?.drawn;
     if (drawn === undefined) return { ...result, found: tally.harmed !== undefined };

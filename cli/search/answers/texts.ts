@@ -11,15 +11,15 @@ import type { Aftermath } from '../../../search/fewest/aftermath.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
 export type Answered = Exclude<HarmAnswer, { readonly about: 'harm' }>;
-type About<Topic> = Extract<HarmAnswer, { readonly about: Topic }> & Exactness;
+export type About<Topic> = Extract<HarmAnswer, { readonly about: Topic }> & Exactness;
 
 /** With `isExact`, a text also says how its answer was found. */
-export type Exactness = { readonly isExact: boolean };
+type Exactness = { readonly isExact: boolean };
 
-function resultText({ found, runs, maxFaults, faults, bugs }: Result, { isExact }: Exactness): string {
+function resultText({ found, runs, maxFaults, faults, bugs }: Result): string {
   if (found === null) return 'not tried, as it takes too long';
   if (!found)
-    return `no such harm found${isExact ? ` in ${grouped(runs)} runs` : ''}${maxFaults === null ? '' : ` (up to ${count(maxFaults, 'fault')})`}`;
+    return `no such harm found in ${grouped(runs)} runs${maxFaults === null ? '' : ` (up to ${count(maxFaults, 'fault')})`}`;
   return `the same harm${faults === null ? '' : ` with at most ${count(faults, 'fault')}`}${bugs.length === 0 ? '' : ` (${bugs.join(', ')})`}`;
 }
 
@@ -62,6 +62,9 @@ const changeText = ({ kind, value }: Change): string =>
     oneByOne: `one server in each step, ${value} apart`,
     slower: `${value} to recover between the steps`,
   })[kind];
+
+const priceText = ({ instead, value }: About<'precaution'>['tried'][number]): string =>
+  `${instead.length === 0 ? '' : `. The faults above then do another harm: ${instead.join(', ')}`}${value.startsWith('db.auto') ? '. An empty server then has no vote, so the ensemble may stay without a leader' : ''}`;
 
 /** @returns The step of the user from which all times of a window count, if there is one. */
 const originOf = ({ ownSteps: [first, last] }: Window) =>
@@ -128,25 +131,35 @@ export const english = {
   'answers.procedure': (p: About<'procedure'>) => {
     const { isNone, foundWithout, search } = p;
     if (isNone) return 'no procedure: the file has none';
+    if (foundWithout === null && p.isOfItsVoters)
+      return 'your steps: without them, the same faults do no such harm';
+    if (foundWithout === null)
+      return p.withoutIt === 'gone'
+        ? `this story needs your steps, but others may not${p.isExact ? '' : ': --detail searches for one'}`
+        : 'unknown: the run has too many events';
     if (search === null)
       return foundWithout
         ? 'not your procedure: the same faults do this harm without it'
         : 'your procedure: it does this harm without any added fault';
-    if (search.found === null && p.isOfItsVoters)
-      return 'your steps: without them, the same faults do no such harm';
-    if (search.found === null) return 'unknown: this story needs your procedure, but others may not';
-    return `${search.found ? 'not only your steps: another story without them has' : 'probably your steps; without them,'} ${resultText(search, p)}`;
+    return `${search.found ? 'not only your steps: another story without them has' : 'probably your steps; without them,'} ${resultText(search)}`;
   },
   'answers.beyond': (p: About<'beyond'>) =>
-    `with ${list(p.fixed, 'en')} fixed: ${resultText(p.search, p)}${p.search.needsProcedure ? ', but only together with your steps' : ''}`,
-  'answers.precaution': ({ change, tried, ...how }: About<'precaution'>) => {
+    `with ${list(p.fixed, 'en')} fixed: ${resultText(p.search)}${p.search.needsProcedure ? ', but only together with your steps' : ''}`,
+  'answers.precaution': ({ change, tried, isExact }: About<'precaution'>) => {
     const p = change && tried.at(-1);
+    if (!isExact) {
+      if (p)
+        return `${changeText(p)}: no such harm in this story${priceText(p)}. Other faults were not tried; to search further:`;
+      return tried[0]
+        ? `${changeText(tried[0])}: unknown, as this story cannot be played to its end with it. To search further:`
+        : 'none found';
+    }
     const partly = tried.find(({ helpsWithoutFaults }) => helpsWithoutFaults);
     if (!p && partly)
-      return `${changeText(partly)}: no such harm found with your steps alone${how.isExact ? ' (seeds 1 to 10)' : ''}; with added faults, ${resultText(partly.search, how)}`;
+      return `${changeText(partly)}: no such harm found with your steps alone (seeds 1 to 10); with added faults, ${resultText(partly.search)}`;
     return p
-      ? `${changeText(p)}: ${resultText(p.search, how)}${p.instead.length === 0 ? '' : `. The faults above then do another harm: ${p.instead.join(', ')}`}${p.value.startsWith('db.auto') ? '. An empty server then has no vote, so the ensemble may stay without a leader' : ''}`
-      : `none found${tried.map((one) => `; ${changeText(one)}: ${resultText(one.search, how)}`).join('')}`;
+      ? `${changeText(p)}: ${resultText(p.search)}${priceText(p)}`
+      : `none found${tried.map((one) => `; ${changeText(one)}: ${resultText(one.search)}`).join('')}`;
   },
 };
 

@@ -221,7 +221,11 @@ it('one fault loses a write without forceSync, and the command of the precaution
   const line = 'fuzz own.yaml --find lost-write --faults powerOff --workers 1';
   const method = /^shrunk|seeds 1 to 10|in \d+ runs/gm;
   const { out } = await typed(line);
-  expect(out).toMatch(/^faults +.*\nheals +no: .*^remedy +forceSync=yes: no such harm found/ms);
+  expect(out).toMatch(/^faults +.*\nheals +no: .*^remedy +forceSync=yes: no such harm in this story/ms);
+  expect(out).toMatch(/Other faults were not\s+tried/);
+  const [, further = ''] = /^ +zablab (fuzz \S+-precaution\S*\.yaml .*)/m.exec(out) ?? [];
+  expect(further).toContain('--find lost-write');
+  expect((await typed(`${further} --runs 2 --workers 1`.replace(/--runs \d+ /, ''))).code).toBe(0);
   expect(out.match(method)).toBeNull();
   expect((await typed(`${line} --detail`)).out.match(method)).toHaveLength(3);
 });

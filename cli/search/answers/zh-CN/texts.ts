@@ -4,14 +4,14 @@ import type { Window } from '../../../../search/fewest/windows.ts';
 import { whatOf as verbAndServers } from '../../../../search/added/answer.ts';
 import type { Change, Result } from '../../../../search/answers/otherSearches.ts';
 import type { Timing } from '../../../../search/fewest/timing.ts';
-import type { Exactness, english } from '../texts.ts';
+import type { About, english } from '../texts.ts';
 import type { Aftermath } from '../../../../search/fewest/aftermath.ts';
 import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 
-function resultText({ found, runs, maxFaults, faults, bugs }: Result, { isExact }: Exactness): string {
+function resultText({ found, runs, maxFaults, faults, bugs }: Result): string {
   if (found === null) return '耗时太长，没有尝试';
   if (!found)
-    return `${isExact ? `${grouped(runs)} 次运行中` : ''}未发现这种危害${maxFaults === null ? '' : `（最多 ${maxFaults} 个故障）`}`;
+    return `${grouped(runs)} 次运行中未发现这种危害${maxFaults === null ? '' : `（最多 ${maxFaults} 个故障）`}`;
   return `${faults === null ? '' : `至多 ${faults} 个故障`}仍会造成这种危害${bugs.length === 0 ? '' : `（${bugs.join('、')}）`}`;
 }
 
@@ -81,6 +81,9 @@ function stateText({ leaders, lost, hasDifferentData, absent }: Aftermath): stri
   ].join('；');
 }
 
+const priceText = ({ instead, value }: About<'precaution'>['tried'][number]): string =>
+  `${instead.length === 0 ? '' : `。上述故障会转而造成另一种危害：${instead.join('、')}`}${value.startsWith('db.auto') ? '。此时空的服务器没有投票权，集群可能一直没有领导者' : ''}`;
+
 export const chinese: Translation<typeof english> = {
   'answers.replaying': () => '正在用其他时间重放故事；按 Ctrl-C 会保留已输出的内容',
   'answers.searching': (p) =>
@@ -109,23 +112,30 @@ export const chinese: Translation<typeof english> = {
   'answers.procedure': (p) => {
     const { isNone, foundWithout, search } = p;
     if (isNone) return '不是操作流程：文件中没有操作流程';
+    if (foundWithout === null && p.isOfItsVoters) return '你的操作流程：去掉它后，同样的故障不会造成这种危害';
+    if (foundWithout === null)
+      return p.withoutIt === 'gone'
+        ? `这个故事离不开你的操作流程，其他故事则未必${p.isExact ? '' : '：--detail 会搜索这样的故事'}`
+        : '未知：运行的事件太多';
     if (search === null)
       return foundWithout
         ? '不是你的操作流程：没有它，同样的故障也会造成这种危害'
         : '你的操作流程：不添加任何故障，它就会造成这种危害';
-    if (search.found === null && p.isOfItsVoters) return '你的操作流程：去掉它后，同样的故障不会造成这种危害';
-    if (search.found === null) return '未知：这个故事离不开你的操作流程，其他故事则未必';
-    return `${search.found ? '不只是你的操作流程：' : '很可能是你的操作流程：'}去掉它后，${search.found ? '另一个故事中' : ''}${resultText(search, p)}`;
+    return `${search.found ? '不只是你的操作流程：' : '很可能是你的操作流程：'}去掉它后，${search.found ? '另一个故事中' : ''}${resultText(search)}`;
   },
   'answers.beyond': (p) =>
-    `修复 ${list(p.fixed, 'zh-CN')} 后：${resultText(p.search, p)}${p.search.needsProcedure ? '；这些故障离不开该流程' : ''}`,
-  'answers.precaution': ({ change, tried, ...how }) => {
+    `修复 ${list(p.fixed, 'zh-CN')} 后：${resultText(p.search)}${p.search.needsProcedure ? '；这些故障离不开该流程' : ''}`,
+  'answers.precaution': ({ change, tried, isExact }) => {
     const p = change && tried.at(-1);
+    if (!isExact) {
+      if (p) return `${changeText(p)}：这个故事不再造成这种危害${priceText(p)}。没有尝试其他故障；继续搜索：`;
+      return tried[0] ? `${changeText(tried[0])}：未知，修改后这个故事无法运行到结束。继续搜索：` : '未找到';
+    }
     const partly = tried.find(({ helpsWithoutFaults }) => helpsWithoutFaults);
     if (!p && partly)
-      return `${changeText(partly)}：只执行你的步骤时未发现这种危害${how.isExact ? '（种子 1 到 10）' : ''}；加入故障后，${resultText(partly.search, how)}`;
+      return `${changeText(partly)}：只执行你的步骤时未发现这种危害（种子 1 到 10）；加入故障后，${resultText(partly.search)}`;
     return p
-      ? `${changeText(p)}：${resultText(p.search, how)}${p.instead.length === 0 ? '' : `。上述故障会转而造成另一种危害：${p.instead.join('、')}`}${p.value.startsWith('db.auto') ? '。此时空的服务器没有投票权，集群可能一直没有领导者' : ''}`
-      : `未找到${tried.map((one) => `；${changeText(one)}：${resultText(one.search, how)}`).join('')}`;
+      ? `${changeText(p)}：${resultText(p.search)}${priceText(p)}`
+      : `未找到${tried.map((one) => `；${changeText(one)}：${resultText(one.search)}`).join('')}`;
   },
 };

@@ -167,7 +167,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   let waiting: FailureRecord | null = null;
   const onAnswer: Surroundings['onAnswer'] = (row, command) => {
     print(table([row], columns, paint));
-    if (isDetailed && command !== null) print([paint.cyan(`  ${oneLine(command)}`)]);
+    if (command !== null) print([paint.cyan(`  ${oneLine(command)}`)]);
   };
   const around = {
     ...progressOf(setting, context),

@@ -5,7 +5,12 @@ import { originOf } from '../../model/bugs/affected.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { historyText, mistakeText, shortBugText } from '../../scenarios/text/bugs.ts';
-import { list } from '../../scenarios/text/format.ts';
+import {
+  releaseWithFixes,
+  type SimulatedBugs,
+  simulatedText,
+  standInText,
+} from '../../scenarios/text/simulated.ts';
 import type { Context } from '../terminal/context.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { unbroken } from '../terminal/width.ts';
@@ -16,15 +21,9 @@ import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { withEnsemble } from '../../scenarios/story/parts.ts';
 
 export const english = {
-  'release.fixed': (p: { release: string }) => `${p.release} with zablab's fixes`,
-  'release.othersFixed': (p: { release: string }) => `${p.release} with zablab's fixes of the other bugs`,
-  'release.tested': (p: { releases: string; fixes: readonly string[] }) =>
-    `ZooKeeper ${p.releases}${p.fixes.length === 0 ? '' : ` (fixes: ${p.fixes.join(', ')})`}`,
   'release.ofStory': (p: { name: string; history: string }) => `${p.name}: ${p.history}`,
   'release.stillOn': (p: { option: string }) =>
     `--bugs fixed does not remove a bug that the story injects under "variants". To run with the fix, add ${p.option}`,
-  'release.standIn': (p: { own: string; modelled: string }) =>
-    p.own === p.modelled ? p.own : `${p.own} (simulated as ${p.modelled})`,
   'release.quorumOfOne': (p: { server: number }) =>
     `Server ${p.server} lists only itself, and runs here as with standaloneEnabled=false. By default ZooKeeper runs it standalone, without a new epoch; for that, give the step of a story file a zooCfg without servers.`,
   'release.several': (p: { bugs: readonly string[] }) => p.bugs.join('; '),
@@ -35,29 +34,14 @@ export const english = {
 const releaseMessage = messagesOf(english, chinese);
 
 /** @returns "3.10.0 with zablab's fixes", or only the release if the run has it as it was shipped. */
-export function withFixesText(
-  release: string,
-  { bugs, variants }: { readonly bugs?: EnsembleConfig['bugs']; readonly variants: readonly string[] },
-  context: Context,
-): string {
-  const fixed = bugs === 'as-released' ? [] : openBugs.filter((bug) => !variants.includes(bug));
-  if (fixed.length === 0) return release;
-  const id = fixed.length === openBugs.length ? 'release.fixed' : 'release.othersFixed';
-  return context.text(releaseMessage(id, { release }));
-}
+export const withFixesText = (release: string, bugs: SimulatedBugs, { language }: Context): string =>
+  releaseWithFixes(release, bugs, language);
 
 /** @returns What a pass has tested: "ZooKeeper 3.8.4 and 3.10.0". */
 export function testedText(story: Scenario, context: Context): string {
-  const { fixes = [] } = story.ensemble;
-  const { run, standIns = [] } = resolveScenario(withEnsemble(story, { fixes: undefined }));
-  const own = [...new Set(allReleasesOf(run))].flatMap((release) => {
-    const standIn = standIns.filter(({ modelled }) => modelled === release);
-    return standIn.length === 0
-      ? release
-      : standIn.map((one) => context.text(releaseMessage('release.standIn', one)));
-  });
-  const releases = withFixesText(list([...new Set(own)], context.language), run.ensemble, context);
-  return context.text(releaseMessage('release.tested', { releases, fixes }));
+  const { run, standIns } = resolveScenario(withEnsemble(story, { fixes: undefined }));
+  const { fixes } = story.ensemble;
+  return simulatedText({ ...run.ensemble, releases: allReleasesOf(run), standIns, fixes }, context.language);
 }
 
 /** @returns Parts of a heading, such as "reconfigEnabled=true". */
@@ -70,9 +54,7 @@ export function releaseText(
   standIns: ResolvedScenario['standIns'] = [],
   context: Context,
 ): string {
-  const texts = standIns.map(({ own, modelled }) =>
-    context.text(releaseMessage('release.standIn', { own, modelled })),
-  );
+  const texts = standIns.map((standIn) => standInText(standIn, context.language));
   const isOfEnsemble = standIns[0]?.path.length === 2;
   return [...(isOfEnsemble ? [] : [release]), ...texts].join(' · ');
 }

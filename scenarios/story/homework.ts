@@ -1,8 +1,13 @@
 /** Elections to pose as questions. A student's case depends on the names of the homework and the student alone, so a link can be marked anywhere. */
 import { deriveStream, drawBelow } from '../../sim/index.ts';
+import { DEFAULT_RELEASE } from '../../model/release.ts';
+import type { Simulated } from '../text/simulated.ts';
 import { type HandIn, type Rung, rungs } from './link/handIn.ts';
 
 type Settings = Readonly<Record<string, string>>;
+
+/** What the stories of homework and exercises simulate. */
+export const TAUGHT: Simulated = { releases: [DEFAULT_RELEASE], bugs: 'fixed', variants: [] };
 
 const SERVERS = [1, 2, 3, 4, 5];
 

@@ -1,6 +1,6 @@
 /** Arbitrary of whole stories for fast-check: an ensemble that starts, clients that write, and faults. */
 import * as fc from 'fast-check';
-import type { NamedRelease } from '../../model/index.ts';
+import { type BugMode, bugModes, type NamedRelease } from '../../model/index.ts';
 import type { AuthoredStep, AuthoredTarget } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import {
@@ -9,6 +9,7 @@ import {
   checkOptions,
   isInteger,
   isListOf,
+  isOneOf,
   isRelease,
   type OptionRules,
 } from '../../scenarios/run/options.ts';
@@ -32,8 +33,10 @@ export interface StoryConstraints extends Omit<FaultPlanConstraints, 'ids'> {
   readonly observersMax?: number;
   /** Most steps of clients; 6 by default. */
   readonly writesMax?: number;
-  /** 3.9.5 by default. */
+  /** 3.10.0 by default. */
   readonly release?: NamedRelease;
+  /** `fixed` adds zablab's fixes. By default each story has its release as it was shipped. */
+  readonly bugs?: BugMode;
   /** Bugs that every story has. */
   readonly variants?: readonly string[];
   /** How long a story continues after its last fault, in virtual milliseconds; 10,000 by default. */
@@ -57,6 +60,7 @@ const storyRules: OptionRules<StoryConstraints> = {
   observersMax: isInteger(0, SERVERS_MAX),
   writesMax: isInteger(0, 1_000),
   release: isRelease,
+  bugs: isOneOf(bugModes),
   variants: areVariants,
   tailMs: isSpan,
 };
@@ -78,6 +82,7 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
     busyMs = 10_000,
     tailMs = 10_000,
     release,
+    bugs,
     variants,
     ...faults
   } = constraints;
@@ -117,7 +122,7 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
           },
           network: { partitions: 'stall' },
           seed,
-          ...(release === undefined ? {} : { bugs: 'fixed' }),
+          ...(bugs === undefined ? {} : { bugs }),
           ...(hasSlowDisks && { disk: { sync: '20ms' } }),
           steps: [
             { at: '0s', start: 'all' },

@@ -26,7 +26,7 @@ export function smallEnsemble(servers: number, variants: readonly string[], find
     steps: [{ at: '0s', start: 'all' }],
   });
   const space: SpaceOfRuns = {
-    ...modelSpace({}, find),
+    ...modelSpace({ bugs: 'fixed' }, find),
     // The loss of a write takes several faults in a row.
     newPercent: find === 'lost-write' ? PERCENT.new / 4 : PERCENT.new,
     plain: (seed) => ({ story: rootOf(seed), kept: 0 }),
@@ -37,7 +37,7 @@ export function smallEnsemble(servers: number, variants: readonly string[], find
     },
   };
   const guide = { space, events: GUIDED_EVENTS, find, share: 'all' } as const;
-  return withGuidedRuns(modelSubject({ profile: 'all' }), guide);
+  return withGuidedRuns(modelSubject({ profile: 'all', bugs: 'fixed' }), guide);
 }
 
 /** Each leader may get a write before a random partition, at its beginning, and when the timeouts are over. */

@@ -11,6 +11,7 @@ import type { OfLab } from '../state/lab.ts';
 import { isProjector, layout } from '../state/layout.ts';
 import { lazy } from '../parts/lazy.tsx';
 import { Notice } from './Notice.tsx';
+import { Simulated } from './Simulated.tsx';
 import { TopBar } from './TopBar.tsx';
 import { Player } from './Player.tsx';
 
@@ -57,6 +58,7 @@ export function App({ lab }: OfLab): JSX.Element {
         <Notice lab={lab} />
         {lab.drift.value === null ? null : <DriftNotice lab={lab} />}
         {hasRun || isList ? <Screen lab={lab} /> : <p class="waiting">{words.value.computing}</p>}
+        <Simulated lab={lab} place="foot" />
       </main>
       {hasRun && !isList && screen !== 'embed' ? <Transport lab={lab} /> : null}
       {screen === 'embed' && lab.layers.value.has('live') ? null : <Announcer lab={lab} />}

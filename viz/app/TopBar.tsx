@@ -6,6 +6,7 @@ import { lazy } from '../parts/lazy.tsx';
 import { Sheet } from '../parts/Sheet.tsx';
 import { layout } from '../state/layout.ts';
 import { titleOf } from '../state/requests.ts';
+import { Simulated } from './Simulated.tsx';
 import './topBar.css';
 
 const Menu = lazy(() => import('./Menu.tsx').then((file) => file.Menu));
@@ -63,6 +64,7 @@ export function TopBar({ lab }: { readonly lab: Lab }): JSX.Element {
           ))}
         </nav>
       )}
+      <Simulated lab={lab} place="topBar" />
       {hasStory && !isNarrow ? stories() : null}
       <Sheet name="menu" label={own.menu} title={own.menu}>
         {(close) => (

@@ -69,6 +69,7 @@ function Form({ lab }: OfLab): JSX.Element {
       {search === null && bug !== '' ? (
         <p class="quiet">{own.instead(mistakeOf(bug, lab.language.value) ?? bug)}</p>
       ) : null}
+      {lab.replay.value?.summary.isAsShipped ? <p class="quiet">{own.withFixes}</p> : null}
       <label hidden={Boolean(search && found)}>
         {own.prediction}
         <Select<Prediction>

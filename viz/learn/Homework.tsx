@@ -1,7 +1,8 @@
 /** Homework: a case that is drawn from the student's name. It can be played only when it has been answered. */
 import type { JSX } from 'preact';
-import { caseOf, studentKey } from '../../scenarios/story/homework.ts';
+import { caseOf, studentKey, TAUGHT } from '../../scenarios/story/homework.ts';
 import { type HandIn, homeworkIn, homeworkParameters, rungs } from '../../scenarios/story/link/handIn.ts';
+import { simulatedText } from '../../scenarios/text/simulated.ts';
 import { Copying } from '../experiment/files/Copying.tsx';
 import type { Lab } from '../state/lab.ts';
 import { recall, remember } from '../state/preferences.ts';
@@ -43,6 +44,7 @@ export function Homework({ lab }: { readonly lab: Lab }): JSX.Element | null {
           </button>
         ) : null}
       </p>
+      <p class="simulated">{simulatedText(TAUGHT, lab.language.value)}</p>
     </form>
   );
 }

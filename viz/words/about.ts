@@ -9,7 +9,6 @@ export const aboutInEnglish = {
   abstracted: 'What is left out',
   leftOut: [
     'Time is virtual. Computation takes no time; messages, disks and queues between threads take the time that the story sets. Playback slows down busy milliseconds and shortens idle periods.',
-    'The model fixes the open bugs of 3.9.5, unless the story names a release or injects a bug.',
     'A snapshot file is written in two parts, while transactions are applied. In the model, a SNAP sends the znodes of one instant; real ZooKeeper reads the znodes while they change.',
     'Servers find each other by id, so a wrong address in a reconfig has no effect.',
     'SASL, TLS, observer masters and the purging of old files are not modelled.',

@@ -18,6 +18,7 @@ export const fuzzerInEnglish = {
     '': 'Nothing: keep all rules',
   },
   instead: (mistake: string) => `Instead: ${mistake}`,
+  withFixes: "The search runs with zablab's fixes of the other bugs.",
   prediction: 'I predict',
   predictions: {
     '': 'Choose a harm…',

@@ -14,7 +14,7 @@ import type { Columns } from '../trace/columns.ts';
 import type { breachOf } from './breach.ts';
 import type { Outsiders } from './outsiders.ts';
 import { type Limits, Reader } from './reader.ts';
-import { authoredIn, membersOf, showOf, treeHashesOf } from './setting.ts';
+import { authoredIn, membersOf, showOf, simulatedIn, treeHashesOf } from './setting.ts';
 import { PageRecording } from './recording.ts';
 import type { TraceWindow } from '../trace/window.ts';
 
@@ -125,6 +125,7 @@ function summaryOf(
     last: reader.last,
     treeHashes: treeHashesOf(reader.run, cast),
     releases: servers.map(({ id, release }) => ({ server: id, release: release ?? ensembleRelease })),
+    ...simulatedIn(scenario, occurrences.read().releases),
     variants: (scenario.fixed ?? scenario.run.ensemble).variants,
     digest: result.digest,
     trail: trail.toString(),

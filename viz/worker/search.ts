@@ -51,9 +51,10 @@ export async function search(
 function subjectOf(name: string): Subject {
   const bug = bugNamed(name);
   if (bug === null) return smallEnsemble(3, []);
-  // In an old release, the first failure may be that of another bug.
+  // In an old release, or without the fixes, the first failure may be that of another bug.
   const { variants = [] } = optionsOfBug(bug);
-  const options = { profile: 'all', variants, ...(bug.needsRelease && { release: bug.release }) } as const;
+  const release = bug.needsRelease && { release: bug.release };
+  const options = { profile: 'all', bugs: 'fixed', variants, ...release } as const;
   const guide = {
     space: modelSpace(options),
     events: GUIDED_EVENTS,

@@ -5,6 +5,7 @@ import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { posedOf } from '../../scenarios/story/impossibleDisks.ts';
 import { layerNames, type LayerName } from '../../scenarios/story/words/show.ts';
+import { simulatedText } from '../../scenarios/text/simulated.ts';
 import type { Member, RunSummary } from '../trace/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import type { ClientReader } from './clientReader.ts';
@@ -52,3 +53,17 @@ export const authoredIn = ({ run }: ResolvedScenario): RunSummary['authored'] =>
   seed: run.seed,
   servers: run.ensemble.servers.map(({ id }) => id),
 });
+
+/** @param started - The releases with which servers have started. */
+export function simulatedIn(
+  { run, standIns, fixed }: ResolvedScenario,
+  started: ReadonlySet<string>,
+): Pick<RunSummary, 'simulated' | 'isAsShipped'> {
+  const { bugs, variants } = fixed ?? run.ensemble;
+  const releases = started.size === 0 ? [run.ensemble.release] : [...started];
+  const simulated = { releases, standIns, ...(bugs && { bugs }), variants, fixes: fixed?.names };
+  return {
+    simulated: { en: simulatedText(simulated, 'en'), 'zh-CN': simulatedText(simulated, 'zh-CN') },
+    isAsShipped: bugs === 'as-released',
+  };
+}

@@ -52,6 +52,7 @@ import {
   StoryFileError,
 } from '../../terminal/errors.ts';
 import { listenForInterrupt, type Output } from '../../terminal/io.ts';
+import { markedTexts } from './checkHomework.ts';
 import { checkDocument } from './checkDocument.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { tuneEngine } from '../../terminal/engineSettings.ts';
@@ -96,7 +97,7 @@ export async function check(
         context.text(checkMessage('check.interrupted', { done: done.length, all: candidates.length })),
         summary,
       ];
-  printEnd(closing, done, lines);
+  printEnd([...markedTexts(done, context), ...closing], done, lines);
   if (isWhole) reports.write(report);
   if (options.json === true)
     reports.printJson(report, { ...checkDocument(done, context), ...(!isWhole && { interrupted: true }) });

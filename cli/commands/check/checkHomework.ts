@@ -1,11 +1,12 @@
 /** Marks the links that students have handed in, for homework and for exercises. Each row of their list gets a line. */
 import { conditionsMet } from '../../../scenarios/run/markExercise.ts';
 import { changeCount, type Exercise, exerciseNamed } from '../../../scenarios/story/exercises.ts';
-import { answerTo, caseOf, studentKey } from '../../../scenarios/story/homework.ts';
+import { answerTo, caseOf, studentKey, TAUGHT } from '../../../scenarios/story/homework.ts';
 import { ageOf, changesIn } from '../../../scenarios/story/link/changesIn.ts';
 import { type HandIn, homeworkIn } from '../../../scenarios/story/link/handIn.ts';
+import { simulatedText } from '../../../scenarios/text/simulated.ts';
 import { readWith } from '../../files/inputFile.ts';
-import { judged, runRemark } from '../../output/report/record.ts';
+import { type Checked, judged, runRemark } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import { inputErrorLine } from '../../terminal/errors.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
@@ -36,6 +37,12 @@ export function homeworkMarks(files: readonly CheckedFile[], context: Context) {
   return (file: CheckedFile): readonly Candidate[] =>
     all.filter((entry) => entry.file === file).map((entry) => candidateOf(entry, all, context));
 }
+
+/** @returns What the answers were marked against, once for all of them; nothing if there was no answer. */
+export const markedTexts = (done: readonly Checked[], context: Context): readonly string[] =>
+  done.some(({ subject }) => subject === 'homework')
+    ? [context.text(checkMessage('check.marked', { simulated: simulatedText(TAUGHT, context.language) }))]
+    : [];
 
 const entriesIn = (file: CheckedFile, { language }: Context): readonly Entry[] =>
   rowsOf(readWith(file.open(), asText), file.shown).flatMap((row) => {

@@ -55,6 +55,7 @@ export const english = {
     `violated again, ${p.percent} % as recorded: the property "${p.property}"`,
   'check.answer': (p: { homework: string; answer: Answer; right: Answer | null }) =>
     `homework ${p.homework}: ${answerText(p.answer)}${p.right === null ? '' : `; right is ${answerText(p.right)}`}`,
+  'check.marked': (p: { simulated: string }) => `Homework and exercises are set on ${p.simulated}.`,
   'check.noAnswer': () => 'this link has no answer, or is cut off',
   'check.noLink': () => 'no link to an answer',
   'skip.noLink': (p: { label: string }) => `no link to an answer in "${p.label}"`,

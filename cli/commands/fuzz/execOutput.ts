@@ -12,7 +12,7 @@ import { InputError } from '../../terminal/errors.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { wrap } from '../../terminal/width.ts';
-import { releaseText } from '../../output/releaseText.ts';
+import { releaseText, withFixesText } from '../../output/releaseText.ts';
 import { acceptedMessage } from './execAcceptedTexts.ts';
 import { entryText, recordOf, shown, titleOf } from './execDocuments.ts';
 import type { ExecSetting } from './execOptions.ts';
@@ -36,9 +36,10 @@ export class ExecOutput {
 
   begin(): void {
     const { command, story, seed, workers } = this.setting;
-    const { run, standIns } = resolveScenario(story);
+    const { run, standIns, fixed } = resolveScenario(story);
     const { servers } = run.ensemble;
-    const release = releaseText(run.ensemble.release, standIns, this.context);
+    const named = releaseText(run.ensemble.release, standIns, this.context);
+    const release = withFixesText(named, fixed ?? run.ensemble, this.context);
     this.print(
       oneLine(
         this.context.text(

@@ -2,6 +2,8 @@
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import { bugModeOf } from '../../../scenarios/story/resolve/bugMode.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { failedOrUnchecked } from '../../../clients/host/judge.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
@@ -66,7 +68,7 @@ export async function serve(
         openControlPort(controlAt, answer, controlHost).catch(hostError('--control-host', controlHost)),
       );
     }
-    for (const line of warnings) printWarning(line, context);
+    for (const line of [...warnings, ...(await fixesTexts(story, context))]) printWarning(line, context);
     const { connectString } = server;
     const controlPort = control === null ? {} : { control: (control.address() as AddressInfo).port };
     const greeting = { connectString, ...controlPort };
@@ -88,6 +90,12 @@ export async function serve(
   abandonUnread(context);
   return account.length === 0 ? EXIT.ok : exitCodeOf(account);
 }
+
+/** A test that passes against the fixes may fail against ZooKeeper. Their text is loaded only then, because a test waits for the start. */
+const fixesTexts = async (story: Scenario, context: Context): Promise<readonly string[]> =>
+  bugModeOf(story) === 'fixed'
+    ? [(await import('../../output/releaseText.ts')).testedText(story, context)]
+    : [];
 
 /** `2181`, or `2181,2191,2201`. */
 function portsOf(ports: readonly number[] = []): PortChoice {

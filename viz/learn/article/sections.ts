@@ -176,10 +176,10 @@ Below, leader 3 is cut off, and believes that it still leads. Servers 1 and 2 be
     before: `Two majorities share a server only if they are majorities of the same list. A change to the list of voters, the **configuration**, is committed like a write. Until a server learns of the commit, it keeps the new list in a file, as **pending**, and needs a quorum of both lists.
 Below, three servers grow to five. Just as the change commits, 1 and 2 are cut off. They stop serving, so an operator restarts them, twice.`,
     figure:
-      'story=grow-at-once&bugs=as-released&until=65s&do=20.018941s/1 partition 1,2|3,4,5 for 60s&do=40s restart 1,2&do=50s restart 1,2&do=60s write 3 /x=1&format=3&from=19.9&layers=votes,members,logs,plain,brief',
+      'story=grow-at-once&until=65s&do=20.018941s/1 partition 1,2|3,4,5 for 60s&do=40s restart 1,2&do=50s restart 1,2&do=60s write 3 /x=1&format=3&from=19.9&layers=votes,members,logs,plain,brief',
     task: 'Press Next, and watch the dashed, pending list beside server 2.',
     after: `A starting server reads that file and deletes it: that is the bug, because it takes its lists from files, and not from its log. After the second restart, 1 and 2 know only the old list, in which they are a quorum. So 2 leads the old list, while 3 leads the new one. A client writes "x=1" through 3, and is told that it is saved; 1 and 2 never get it.
-ZooKeeper 3.9.5 has this bug, and the story has split real servers of 3.8.0. This command finds it:`,
+ZooKeeper 3.10.0 has this bug, and the story has split real servers of 3.8.0. This command finds it:`,
     command: 'zablab fuzz grow-at-once --find split-brain',
   },
   {
@@ -204,7 +204,8 @@ export const frame = {
   explanation:
     'The figure repeats a few seconds in slow motion. Each triangle is a message, and each bar a saved change. When the leader dies, the others vote until most of the five agree. This page explains those rules, and what goes wrong without them.',
   lead: 'Apache ZooKeeper stores small pieces of data that many programs depend on. It keeps a copy on each of several servers, so that some may fail. To keep the copies equal, the servers elect one **leader**, which puts all changes in one order.',
-  about: '25 minutes. Each figure is a live run of zablab, a simulator of ZooKeeper.',
+  about:
+    "25 minutes. Each figure is a live run of zablab, a simulator of ZooKeeper. Except for the real bug near the end, the figures show the protocol with zablab's fixes of ZooKeeper's open bugs.",
   language: 'English',
   task: 'Try it:',
   outcome: 'What happens',

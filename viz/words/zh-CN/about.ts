@@ -10,7 +10,6 @@ export const aboutInChinese: typeof aboutInEnglish = {
   abstracted: '省略了什么',
   leftOut: [
     '时间是虚拟的：服务器计算不花时间；消息、磁盘和线程间的队列花多少时间，由故事决定。播放时，繁忙的毫秒被拉长，安静的时段被缩短。',
-    '模型修复了 3.9.5 中未修复的缺陷，除非故事指定了版本或注入了缺陷。',
     '快照文件分两部分写入，其间事务照常应用。SNAP 发送的是某一瞬间的数据树；ZooKeeper 则在数据树变化的同时读取它。',
     '服务器按编号找到彼此，所以 reconfig 中写错的地址不起作用。',
     '没有模拟 SASL、TLS、observer master 和旧文件的清理。',

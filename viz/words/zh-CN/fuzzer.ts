@@ -15,6 +15,7 @@ export const fuzzerInChinese: typeof fuzzerInEnglish = {
     '': '不关闭：保留所有规则',
   },
   instead: (mistake) => `改为：${mistake}`,
+  withFixes: '搜索时含 zablab 的修复，所注入的缺陷除外。',
   prediction: '我的预测',
   predictions: {
     '': '选择一种后果…',

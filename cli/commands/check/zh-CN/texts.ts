@@ -41,6 +41,7 @@ export const chinese: Translation<typeof english> = {
   'check.capsuleMatched': (p) => `再次被违反，与记录相符 ${p.percent} %：${p.property}`,
   'check.answer': (p) =>
     `作业 ${p.homework}：${answerText(p.answer)}${p.right === null ? '' : `；正确答案是 ${answerText(p.right)}`}`,
+  'check.marked': (p) => `作业和练习基于 ${p.simulated}。`,
   'check.noAnswer': () => '这个链接没有答案，或者不完整',
   'check.noLink': () => '缺少答案链接',
   'skip.noLink': (p) => `“${p.label}”中没有答案链接`,

@@ -50,3 +50,22 @@ it('a first visit fits its window, and in Present the answer and a selected serv
     { width: 844, height: 390, isMotionReduced: true },
   );
 });
+
+it("each screen says once that it has zablab's fixes, unless its run is as shipped", async () => {
+  const sayings = async (page: Page) =>
+    (await page.locator('body').innerText()).match(/with zablab's fixes|含 zablab 的修复/g)?.length ?? 0;
+  await opener.onPage(
+    '',
+    async (page) => {
+      expect(await sayings(page)).toBe(1);
+      await page.setViewportSize({ width: 1_280, height: 720 });
+      for (const hash of ['#story=all-at-once&view=election', '#view=learn', '#homework=1&lang=zh-CN']) {
+        await follow(page, hash);
+        await expect.poll(() => sayings(page), { message: hash }).toBe(1);
+      }
+      await follow(page, '#story=grow-at-once&lang=en');
+      expect(await page.locator('.simulated').textContent()).toMatch(/^ZooKeeper [\d.]+$/);
+    },
+    { width: 390, height: 720, isMotionReduced: true },
+  );
+});

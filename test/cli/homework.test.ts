@@ -69,6 +69,7 @@ it.each(['form.csv', '. --exclude notepad.txt'])(
       expect.stringMatching(/^✗ Bob +homework 1: a second answer/),
       expect.stringMatching(/^✗ Eve +this link has no answer/),
       '',
+      expect.stringMatching(/ with zablab's fixes\.$/),
       expect.stringMatching(/^5 answers: 2 passed, 3 failed/),
       '',
     ]);

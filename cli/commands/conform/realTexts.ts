@@ -98,7 +98,7 @@ function harmOf(harm: RealHarm): string {
 
 export const english = {
   'real.heading': (p: { release: string; model: string; isFixed: boolean }) =>
-    `ZooKeeper ${p.release} against the model of ${p.model}, ${p.isFixed ? 'with fixes for open bugs' : 'as released'}`,
+    `ZooKeeper ${p.release} against the model of ${p.model}${p.isFixed ? " with zablab's fixes" : ', as released'}`,
   'real.playing': (p: { name: string }) => `running ${p.name}`,
   'real.agrees': (p: Compared) =>
     `agrees in ${count(p.votes, 'vote')}, ${count(p.packets, 'packet')} and ${count(p.replies, 'reply', 'replies')}; ${endOf(p)}`,

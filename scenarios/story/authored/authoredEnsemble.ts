@@ -37,7 +37,7 @@ interface AuthoredSurroundings {
   readonly startup?: Time;
   /** How long of `startup` its ports are open; by default all of it. */
   readonly listening?: Time;
-  /** The release of ZooKeeper whose behaviour is meant; by default 3.9.5. */
+  /** The release of ZooKeeper whose behaviour is meant; by default 3.10.0. */
   readonly release?: NamedRelease;
   /** The same as `bugs` of the story. */
   readonly bugs?: BugMode;

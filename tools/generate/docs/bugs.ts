@@ -70,8 +70,8 @@ This page lists the bugs that zablab can simulate: real bugs of ZooKeeper, and i
 | to do this | write |
 |---|---|
 | search for one bug | \`zablab fuzz --bug ZOOKEEPER-4643\` |
-| search an old release for the bugs that later releases have fixed | \`zablab fuzz --release 3.8.0\` |
-| search for the open bugs, too | \`zablab fuzz --release 3.8.0 --bugs as-released\` |
+| search an old release for its bugs | \`zablab fuzz --release 3.8.0\` |
+| search only for those that later releases have fixed | \`zablab fuzz --release 3.8.0 --bugs fixed\` |
 | inject a bug into a story | \`ensemble: { variants: [half-is-a-quorum] }\` |
 
 A run ends at its first violation. So in a search with several bugs, a bug that shows often can hide rarer ones.
@@ -94,7 +94,7 @@ A *pending* configuration has been proposed by a reconfiguration, but is not yet
 ## Open bugs
 
 These bugs are not fixed up to ZooKeeper ${LAST_CHECKED}; [Open bugs](open-bugs.md) describes them in detail. zablab has a fix for each of them.
-\`--bugs as-released\` runs without any of these fixes, and injecting one bug by its name removes only that fix.
+\`--bugs fixed\` adds all these fixes, except that of a bug which is injected by its name.
 
 ${realBugs(open)}
 

@@ -46,7 +46,7 @@ The table has the gravest harm that was found in each procedure, and the fewest 
 The first row cannot be compared with the others. ZOOKEEPER-4882 and \`deleted-log-stays-open\` need only a failing disk and a restart, so they can harm any procedure.
 Only the first row counts them; the other searches have \`--accept ${SET_ASIDE}\`, to show what each procedure adds.
 
-The sections below list each of the four harms that was found, on the model of ZooKeeper 3.9.5 with its [open bugs](open-bugs.md). \`npm run procedures\` writes them: it tries [each single fault](fuzzing.md#each-single-fault),
+The sections below list each of the four harms that was found, on the model of ZooKeeper with its [open bugs](open-bugs.md). \`npm run procedures\` writes them: it tries [each single fault](fuzzing.md#each-single-fault),
 and then runs \`zablab fuzz FILE --find HARM --runs ${RUNS}\` for each remaining harm. If that search finds nothing, a story from an earlier search stays for as long as it does the harm.
 
 - One fault can hit several servers.

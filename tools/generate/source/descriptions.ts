@@ -48,7 +48,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'ensemble.startup': 'The time from the start of a server to its first election; by default 0s.',
   'ensemble.listening': 'For how much of the startup time the ports are open; by default all of it.',
   'ensemble.bugs': 'The same as `bugs` of the story.',
-  'ensemble.release': 'The release of ZooKeeper to simulate; by default 3.9.5.',
+  'ensemble.release': 'The release of ZooKeeper to simulate; by default 3.10.0.',
   'ensemble.standalone': 'The one server runs alone, without elections.',
   'ensemble.connectToLearnerMasterLimit':
     'Ticks in which a learner must have connected; by default initLimit.',
@@ -142,7 +142,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'recorded.tick': 'This many microseconds passed at once.',
   'recorded.clocks': 'What the clocks of all servers were set to: microseconds since 1970.',
   expect: 'What must be true at the end.',
-  bugs: 'Whether to simulate the open bugs of ZooKeeper (`as-released`), or fixes for them (`fixed`). The default is `as-released` if the story names a release, and `fixed` otherwise.',
+  bugs: "`fixed` adds zablab's fixes of the open bugs of ZooKeeper. The default, `as-released`, simulates the release as it was shipped.",
   notSimulated:
     'Keys of zoo.cfg that the story changes and zablab does not simulate. Without this list, such a change has no verdict.',
   breaks: 'Properties that this story is expected to violate.',

@@ -95,7 +95,7 @@ function harmOf(harm: RealHarm): string {
 
 export const chinese: Translation<typeof english> = {
   'real.heading': (p) =>
-    `ZooKeeper ${p.release} 对比 ${p.model} 的模型（${p.isFixed ? '未修复的缺陷视为已修复' : '与发布时相同'}）`,
+    `ZooKeeper ${p.release} 对比 ${p.model} 的模型（${p.isFixed ? '含 zablab 的修复' : '与发布时相同'}）`,
   'real.playing': (p) => `正在运行 ${p.name}`,
   'real.agrees': (p) => `一致：${p.votes} 张选票、${p.packets} 个数据包和 ${p.replies} 个应答；${endOf(p)}`,
   'real.differs': (p) => `在 ${moment(p.atUs)} 出现不同：${differenceOf(p)}`,

@@ -1,7 +1,6 @@
 zablab: 3
 ensemble: { servers: 3, spare: [ 4, 5 ],
   fixes: [ ZOOKEEPER-4882, deleted-log-stays-open ] }
-bugs: as-released
 steps:
   - { at: 0s, start: all }
   - { at: 6s, write: { path: /x, value: 1, through: 3, session: kept } }  # added

@@ -1,6 +1,5 @@
 zablab: 3
 ensemble: { servers: 3 }
-bugs: as-released
 seed: "2"
 steps:
   - { at: 0s, start: all }

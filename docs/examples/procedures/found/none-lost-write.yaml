@@ -1,6 +1,5 @@
 zablab: 3
 ensemble: { servers: 3 }
-bugs: as-released
 steps:
   - { at: 0s, start: all }
   - { at: 14s, fillDisk: 1, for: 5s }  # added

@@ -1,7 +1,6 @@
 zablab: 3
 ensemble: { servers: 3, spare: [ 4 ],
   fixes: [ ZOOKEEPER-4882, deleted-log-stays-open ] }
-bugs: as-released
 steps:
   - { at: 0s, start: all }
   - { at: 10s, roll: all, members: [ 2, 3, 4 ] }

@@ -1,7 +1,6 @@
 zablab: 3
 ensemble: { servers: 3, spare: [ 4 ],
   fixes: [ ZOOKEEPER-4882, deleted-log-stays-open ] }
-bugs: as-released
 seed: "2"
 steps:
   - { at: 0s, start: all }

@@ -1,6 +1,5 @@
 zablab: 3
 ensemble: { servers: 3, fixes: [ ZOOKEEPER-4882, deleted-log-stays-open ] }
-bugs: as-released
 steps:
   - { at: 0s, start: all }
   - { at: 10s, roll: all }

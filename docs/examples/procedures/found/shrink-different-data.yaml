@@ -1,6 +1,5 @@
 zablab: 3
 ensemble: { servers: 5, fixes: [ ZOOKEEPER-4882, deleted-log-stays-open ] }
-bugs: as-released
 steps:
   - { at: 0s, start: all }
   - { at: 8s, write: { path: /step29, value: 0, client: 3, session: kept } }  # added

@@ -1,6 +1,5 @@
 zablab: 3
 ensemble: { servers: 5, fixes: [ ZOOKEEPER-4882, deleted-log-stays-open ] }
-bugs: as-released
 seed: "736624"
 steps:
   - { at: 0s, start: all }

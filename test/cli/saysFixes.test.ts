@@ -20,6 +20,6 @@ it.each([
   [{}, 'as-released'],
   [{ release: '3.8.4' }, 'as-released'],
   [{ release: '3.8.4', bugs: 'fixed' }, 'fixed'],
-] as const)('the stories of anyStory(%j) are %s', (constraints, mode) => {
-  expect(fc.sample(anyStory(constraints), 2).map(bugModeOf)).toEqual([mode, mode]);
+] as const)('the stories of anyStory(%j) are %s', async (constraints, mode) => {
+  expect((await fc.sample(anyStory(constraints), { numRuns: 2 })).map(bugModeOf)).toEqual([mode, mode]);
 });

@@ -98,6 +98,22 @@ export class Monitors<State> {
     return fork;
   }
 
+  /** @param properties - Some of its own. @returns A fork that has only these, with all that they have seen. */
+  forkWith(properties: readonly Property<State>[]): Monitors<State> {
+    const [own, watched] = [this.watched, watchedBy(properties)];
+    const fork = new Monitors(
+      watched,
+      mapped(properties, (property) => this.monitors[own.properties.indexOf(property)] as Monitor),
+      mapped(watched.knowledge, (knowledge) => this.learnt[own.knowledge.indexOf(knowledge)] as Learnt),
+      mapped(watched.timed, () => Number.POSITIVE_INFINITY),
+    );
+    const isBroken = ({ found }: Monitor, index: number): boolean =>
+      found !== null && properties[index]?.mood !== 'sometimes';
+    fork.breachCount = fork.monitors.filter(isBroken).length;
+    fork.updateDeadlines([...watched.timed.keys()]);
+    return fork;
+  }
+
   /**
    * Passes an observation to the properties that watch it.
    *

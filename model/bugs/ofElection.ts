@@ -107,6 +107,7 @@ export const ofElection = {
       'Observers count towards the quorums that choose and accept a new epoch, although they have no vote.',
     history: { introduced: ['3.4.0'], fixed: ['3.4.13', '3.5.4', '3.6.0'] },
     release: '3.4.9',
+    needsObservers: true,
     fix: { order: 15, rules: ['observersJoinEpoch', 'observersAckHistory'] },
     breaks: [
       'quorum',

@@ -273,6 +273,7 @@ export const ofReplication = {
     history: { seenIn: '3.4.3', fixed: ['3.4.6', '3.5.0'] },
     needsRelease: true,
     release: '3.4.5',
+    needsObservers: true,
     fix: { order: 14, rules: ['observersMissCommits'] },
     breaks: ['history', 'synchronisation', 'history consistency', 'total order', 'contiguity'],
   },
@@ -321,6 +322,7 @@ export const ofReplication = {
   'observers-count': {
     title: 'acknowledgements of observers count',
     sentence: 'Acknowledgements of observers count like those of voters.',
+    needsObservers: true,
     breaks: [
       'quorum',
       'a write reaches every server',

@@ -89,3 +89,8 @@ export const unmodelledBugs: readonly UnmodelledBug[] = Object.entries<Row>(byJi
     ...(introduced === undefined ? { seenIn: '3.4.5' } : { introduced: introduced.split(' ') }),
   }),
 );
+
+/** Those with which a server can lose an epoch or a transaction that it has acknowledged. */
+export const unmodelledLosses: readonly string[] = (
+  [1387, 1797, 1798, 2249, 2307, 2574, 3231] satisfies UnmodelledNumber[]
+).map((number) => `ZOOKEEPER-${number}`);

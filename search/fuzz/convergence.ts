@@ -24,8 +24,8 @@ import { FRESH } from './drawStory.ts';
 import type { Swarm } from './swarm.ts';
 
 export type Convergence =
-  /** How many virtual milliseconds after the last fault they agreed again. */
-  | { readonly kind: 'recoverable'; readonly tookMs: number }
+  /** How many virtual milliseconds after the last fault they agreed again, and with which `tickTime`. */
+  | { readonly kind: 'recoverable'; readonly tookMs: number; readonly tickTime: number | undefined }
   | { readonly kind: 'unrecoverable'; readonly because: FuzzMessage };
 
 /** When the second act begins, and for which servers. */
@@ -110,8 +110,13 @@ export class Audit {
 
   verdictOf(run: ZabRun): Convergence {
     if (this.convergedUs === null) return convergenceOf(run, this.settled);
-    return { kind: 'recoverable', tookMs: this.convergedUs / 1_000 - this.settled.busyMs };
+    return recovered(run, this.settled, this.convergedUs);
   }
+}
+
+function recovered({ world }: ZabRun, { busyMs, core }: Settled, atUs: number): Convergence {
+  const [server] = core.flatMap((id) => serverAt(world.states(), id) ?? []);
+  return { kind: 'recoverable', tookMs: atUs / 1_000 - busyMs, tickTime: server?.config.tickTime };
 }
 
 /** The established leader, where the core has one. */
@@ -130,8 +135,7 @@ function hasCaughtUp(server: Readonly<Server> | null, leader: ProcessId): boolea
 
 /** @returns The verdict on a run that has ended and in which nothing broke. */
 export function convergenceOf(run: ZabRun, swarm: Settled): Convergence {
-  if (hasConverged(run, swarm))
-    return { kind: 'recoverable', tookMs: run.world.nowUs / 1_000 - swarm.busyMs };
+  if (hasConverged(run, swarm)) return recovered(run, swarm, run.world.nowUs);
   return { kind: 'unrecoverable', because: reasonOf(run, swarm) };
 }
 

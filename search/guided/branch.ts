@@ -1,4 +1,5 @@
 /** A run to which steps are added while it is played. Its story, played from the start, gives the same events. */
+import type { EnsembleConfig } from '../../model/index.ts';
 import { AssertionError, type ProcessId, type SeenObservation } from '../../sim/index.ts';
 import { ASSERTION, type Failure, failureOf } from '../../scenarios/run/failure.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
@@ -16,6 +17,7 @@ import { resolveSteps } from '../../scenarios/story/resolve/resolveSteps.ts';
 import type { Cast } from '../../scenarios/story/resolve/servers.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { allows, type FaultLimits, kindsIn } from '../faultLimits.ts';
+import { leadersWatch } from '../overlap/leaders.ts';
 
 /** The story with which branches begin. */
 export interface Root {
@@ -26,6 +28,7 @@ export interface Root {
   /** Properties that may be violated. */
   readonly expected: readonly string[];
   readonly cast: Cast;
+  readonly ensemble: EnsembleConfig;
   /** The numbers of the clients that added steps may use. The last writes only after a recovery: others may wait for a server that has lost power. */
   readonly clients: readonly number[];
   /** The longest of its timeouts. */
@@ -68,13 +71,15 @@ export interface Beginning extends Partial<Pick<Root, 'kept' | 'expected' | 'lim
   readonly clients: number;
   /** The run has the monitors of the harms. */
   readonly watchesHarms: boolean;
+  /** It also records when leaders overlap. */
+  readonly watchesLeaders?: boolean | undefined;
   /** Only these properties and monitors watch it. */
   readonly only?: readonly string[] | undefined;
 }
 
 export function startOf(
   given: Scenario,
-  { kept = 0, expected = [], clients: more, watchesHarms, limits, only }: Beginning,
+  { kept = 0, expected = [], clients: more, watchesHarms, watchesLeaders, limits, only }: Beginning,
 ): Point {
   const { clients: all, names } = castOf(given);
   const numbered = all - names.length + more;
@@ -83,17 +88,22 @@ export function startOf(
   const cast = castOf(story);
   const { lastUs } = resolveSteps(story.steps, cast);
   const resolved = resolveScenario({ ...story, until: duration(lastUs + BRANCH_US_MAX) });
-  const { tickTime, initLimit, syncLimit } = resolved.run.ensemble;
+  const { ensemble } = resolved.run;
+  const { tickTime, initLimit, syncLimit } = ensemble;
   const timeoutUs = Math.max(initLimit, syncLimit) * tickTime * 1_000;
   const syncUs = syncLimit * tickTime * 1_000;
   const run = beginRun(resolved, {
     isIncomparable: true,
     skipsOutages: true,
-    properties: watchesHarms ? [faultCount, ...harmMonitors] : [faultCount],
+    properties: [
+      faultCount,
+      ...(watchesHarms ? harmMonitors : []),
+      ...(watchesLeaders ? [leadersWatch] : []),
+    ],
     ...(only && checkingOnly([...only, faultCount.name], [faultCount])),
   });
   return {
-    root: { story, kept, expected, cast, clients, timeoutUs, syncUs, lastUs, limits },
+    root: { story, kept, expected, cast, ensemble, clients, timeoutUs, syncUs, lastUs, limits },
     run,
     added: null,
     depth: 0,

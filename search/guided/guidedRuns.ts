@@ -6,7 +6,15 @@ import type { Failure } from '../../scenarios/run/failure.ts';
 import { faultsIn } from '../../scenarios/run/faultCount.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
-import { type Drawn, type Level, mapped, numberIn, type Outcome, type Subject } from '../subject.ts';
+import {
+  type Drawn,
+  type Level,
+  mapped,
+  numberIn,
+  type Outcome,
+  type Subject,
+  type Watching,
+} from '../subject.ts';
 import { type Branch, HARMS, type Point } from './branch.ts';
 import { GuidedSearch, type SpaceOfRuns } from './guidedSearch.ts';
 import { LEVEL_RUNS, type Share, spanFrom } from './spans.ts';
@@ -25,6 +33,8 @@ export interface Guide {
   readonly share: Share;
   /** Of a user's story. Its search for a harm begins with the fewest faults. */
   readonly frame?: Frame;
+  /** A random run is played beside each run of the levels, also in a search for a split brain. */
+  readonly drawsOverlaps?: boolean;
   /** What is known without any run. */
   readonly account?: Account;
 }
@@ -36,10 +46,10 @@ interface Searches {
 }
 
 export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
-  const { space, find, share, frame } = guide;
+  const { space, find, share, frame, drawsOverlaps = false } = guide;
   /** The search that this thread is in, and its next run. */
   let current: { readonly seed: string; readonly search: Searches; next: number } | null = null;
-  function playGuided(runSeed: string): Outcome {
+  function playGuided(runSeed: string, watching?: Watching): Outcome {
     const run = numberIn(runSeed);
     const { from, to, seed: number = from } = spanFrom(run, share);
     const campaign = runSeed.slice(0, runSeed.lastIndexOf('/'));
@@ -54,7 +64,7 @@ export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
     };
     current = null;
     for (let before = next; before < run; before++) nextRun(search, `${campaign}/${before}`, guide);
-    const outcome = nextRun(search, runSeed, guide);
+    const outcome = nextRun(search, runSeed, guide, watching);
     if (run + 1 < to) current = { seed, search, next: run + 1 };
     return outcome;
   }
@@ -65,6 +75,8 @@ export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
       ? Math.min(frame.maxFaults ?? LEVELS_MAX, 1 + Math.floor((run * LEVELS_MAX) / LEVEL_RUNS))
       : null;
 
+  const hasOverlapRun = (run: number): boolean => drawsOverlaps && run < LEVEL_RUNS;
+
   /** @returns In the first part of each level, the verbs that leave the disks alone. */
   function verbsAt(run: number): readonly string[] | undefined {
     const isEarly = ((run * LEVELS_MAX) / LEVEL_RUNS) % 1 < 1 - SHARE_OF_DISKS;
@@ -73,22 +85,27 @@ export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
   }
 
   /** Adds a random run with as many faults. Unlike the tries of a level, it has a workload, and checks recovery and expectations. */
-  function withIndependent({ guided: seed = '', ...drawn }: Drawn) {
-    const [ofLevel, faults] = [playGuided(seed), faultsAt(numberIn(seed))];
-    if (faults === null || ofLevel.harm !== undefined) return ofLevel;
-    return mapped(subject.play({ ...drawn, isNotContinued: true }), ({ failed = drawn, ...own }): Outcome => {
-      const first = own.failure === null && ofLevel.failure !== null ? ofLevel : { ...own, failed };
-      return {
-        ...first,
-        account: together(own.account, ofLevel.account),
-        levels: [
-          ...(ofLevel.levels ?? []),
-          { faults, tried: 1, planned: 1, harmed: Number(own.harm !== undefined) },
-        ],
-        events: own.events + ofLevel.events,
-        faults: own.faults + ofLevel.faults,
-      };
-    });
+  function withIndependent({ guided: seed = '', ...drawn }: Drawn, watching?: Watching) {
+    const [ofLevel, faults] = [playGuided(seed, watching), faultsAt(numberIn(seed))];
+    if ((faults === null && !hasOverlapRun(numberIn(seed))) || ofLevel.harm !== undefined) return ofLevel;
+    return mapped(
+      subject.play({ ...drawn, isNotContinued: true }, watching),
+      ({ failed = drawn, ...own }): Outcome => {
+        const first = own.failure === null && ofLevel.failure !== null ? ofLevel : { ...own, failed };
+        return {
+          ...first,
+          account: together(own.account, ofLevel.account),
+          levels: [
+            ...(ofLevel.levels ?? []),
+            ...(faults === null
+              ? []
+              : [{ faults, tried: 1, planned: 1, harmed: Number(own.harm !== undefined) }]),
+          ],
+          events: own.events + ofLevel.events,
+          faults: own.faults + ofLevel.faults,
+        };
+      },
+    );
   }
   return {
     ...subject,
@@ -101,16 +118,22 @@ export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
           ...drawWithin({ maxFaults, verbs: verbsAt(run) }, seed, (one) => subject.draw(one)),
           guided: seed,
         };
+      if (hasOverlapRun(run)) return { ...subject.draw(seed), guided: seed };
       // The steps of a guided run are only known once it is played.
       return spanFrom(run, share).from <= run ? { ...space.plain(seed), guided: seed } : subject.draw(seed);
     },
     play: (drawn, watching) =>
-      drawn.guided === undefined ? subject.play(drawn, watching) : withIndependent(drawn),
+      drawn.guided === undefined ? subject.play(drawn, watching) : withIndependent(drawn, watching),
   };
 }
 
 /** It ends early at a failure. In a search for a harm, only that harm ends it. */
-function nextRun({ levels, guided }: Searches, seed: string, { events, find, account = [] }: Guide): Outcome {
+function nextRun(
+  { levels, guided }: Searches,
+  seed: string,
+  { events, find, account = [] }: Guide,
+  watching?: Watching,
+): Outcome {
   const before = guided.events;
   const lastOfLevels = EVENTS_OF_RUN * (numberIn(seed) + 1);
   const hasEvents = (): boolean =>
@@ -125,6 +148,7 @@ function nextRun({ levels, guided }: Searches, seed: string, { events, find, acc
     const { from, branch } = ofLevel ?? guided.next();
     if (ofLevel?.level) tried.push(ofLevel.level);
     counts.add(from, branch);
+    watching?.onEnd(branch.run, branch.root.ensemble, () => drawnOf(branch, seed));
     last = branch;
     isHarmed = find !== undefined && harmsIn(branch.run).some(({ name }) => name === find);
     let failure = isHarmed && find !== undefined ? failureOfHarm(branch, find) : branch.failure();

@@ -82,7 +82,12 @@ export const modelSpace = (
   ...(find === undefined && { disturb: disturbWithAnyVerb }),
   plain: (seed) => ({ story: drawRoot(options, seed, find), kept: 0 }),
   begin: (seed) =>
-    startOf(drawRoot(options, seed, find), { clients: 4, watchesHarms: find !== undefined, limits: options }),
+    startOf(drawRoot(options, seed, find), {
+      clients: 4,
+      watchesHarms: find !== undefined,
+      watchesLeaders: find === 'split-brain',
+      limits: options,
+    }),
   open(branch, choices) {
     const count = choices.chance(70) ? Number.POSITIVE_INFINITY : 1 + choices.below(40);
     branch.play({ count, quietUs: QUIET_US.election, awaitsOwed: true });

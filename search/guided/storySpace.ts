@@ -20,7 +20,14 @@ export const storySpace = (frame: Frame, watchesHarms: boolean): SpaceOfRuns => 
   begin: (seed) =>
     startOf(
       { ...frame.story, seed },
-      { kept: frame.story.steps.length, expected: frame.expected, clients: 3, watchesHarms, limits: frame },
+      {
+        kept: frame.story.steps.length,
+        expected: frame.expected,
+        clients: 3,
+        watchesHarms,
+        watchesLeaders: frame.watchesLeaders,
+        limits: frame,
+      },
     ),
   open: (branch) => branch.playUntil(frame.endMs * 1_000, frame.eventsMax),
   disturb(branch, choices) {

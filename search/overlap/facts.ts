@@ -22,6 +22,8 @@ export interface OverlapFacts {
   readonly splitBrain: 'none' | 'seen' | 'unknown';
   /** The longest overlap of each kind that the run had. */
   readonly longestUs: Readonly<Partial<Record<OverlapKind, number>>>;
+  /** Of the run, in milliseconds. Results of 0.6.0 and earlier lack it. */
+  readonly tickTime?: number;
   /** The run was played again, with clients on both sides. */
   readonly variation?: {
     readonly events: number;

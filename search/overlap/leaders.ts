@@ -1,4 +1,4 @@
-/** Records when a run has two leaders at once, and whether it has a split brain. It fails no run. */
+/** Records when a run has two leaders at once, and whether it has a split brain. Neither fails a run. */
 import type { Server, ZabProcess } from '../../model/index.ts';
 import { type ProcessId, type Property, property, type SeenObservation } from '../../sim/index.ts';
 import type { HarmGhost, Leadership } from '../../scenarios/run/harm/harm.ts';
@@ -37,7 +37,6 @@ export interface Overlap {
 
 /** Fields are assigned; what they hold is replaced. */
 interface Ghost {
-  readonly split: HarmGhost;
   overlaps: readonly Overlap[];
   /** By server. */
   lookingUs: Readonly<Record<ProcessId, number>>;
@@ -59,26 +58,39 @@ const CHANGES = [
 export const leadersWatch: Property<ZabProcess> = property<Ghost, ZabProcess>({
   name: 'overlaps of leaders',
   mood: 'sometimes',
-  watches: [...new Set([...CHANGES, 'fault', ...splitBrain.watches])],
+  watches: [...CHANGES, 'fault'],
   init: () => ({
-    split: splitBrain.init() as HarmGhost,
     overlaps: [],
     lookingUs: {},
     establishedUs: {},
     isSettled: false,
   }),
-  copy: (ghost) => ({ ...ghost, split: splitBrain.copy(ghost.split) as HarmGhost }),
+  copy: (ghost) => ({ ...ghost }),
   observe(ghost, seen, states) {
     const { kind, data } = seen;
     if (kind === 'fault') ghost.isSettled ||= (data as { readonly kind: string }).kind === 'settle';
-    if (splitBrain.watches.includes(kind)) splitBrain.observe(ghost.split, seen, states, null);
-    if (CHANGES.includes(kind)) noteChange(ghost, seen, states);
+    else noteChange(ghost, seen, states);
     return null;
   },
 });
 
+/** For a run without the monitors of the harms. */
+export const splitWatch: Property<ZabProcess> = property<HarmGhost, ZabProcess>({
+  name: 'leaders that split',
+  mood: 'sometimes',
+  watches: splitBrain.watches,
+  init: () => splitBrain.init() as HarmGhost,
+  copy: (ghost) => splitBrain.copy(ghost) as HarmGhost,
+  observe(ghost, seen, states) {
+    splitBrain.observe(ghost, seen, states, null);
+    return null;
+  },
+});
+
+/** @param run - It has `splitWatch` among its properties. */
+export const isSplit = (run: ZabRun): boolean => (run.ghostOf(splitWatch.name) as HarmGhost).facts !== null;
+
 export interface Leaders {
-  readonly isSplit: boolean;
   /** In the order of their beginnings. */
   readonly overlaps: readonly Overlap[];
   readonly endedAtUs: number;
@@ -86,8 +98,8 @@ export interface Leaders {
 
 /** @param run - It has `leadersWatch` among its properties. */
 export function leadersIn(run: ZabRun): Leaders {
-  const { split, overlaps } = run.ghostOf(leadersWatch.name) as Ghost;
-  return { isSplit: split.facts !== null, overlaps, endedAtUs: run.world.nowUs };
+  const { overlaps } = run.ghostOf(leadersWatch.name) as Ghost;
+  return { overlaps, endedAtUs: run.world.nowUs };
 }
 
 export const lengthOf = ({ fromUs, untilUs }: Overlap, { endedAtUs }: Leaders): number =>

@@ -40,8 +40,11 @@ export class Sightings {
   private readonly stale = new StaleReads();
   private readonly found = new Map<SightingKind, Sighting>();
   private readonly chances = new Set<SightingKind>();
-  /** The requests that were sent to the old side, with their servers. */
-  private readonly sent = new Map<Pending, ProcessId>();
+  /** The requests that were sent to the old side: their servers, and what each can show. */
+  private readonly sent = new Map<
+    Pending,
+    { readonly server: ProcessId; readonly kind: SightingKind | null }
+  >();
   /** The paths that the client of the new side has changed. */
   private readonly changed = new Set<string>();
   private readonly holders = new Holders();
@@ -72,7 +75,7 @@ export class Sightings {
     return sightingKinds.flatMap((kind) => this.found.get(kind) ?? []);
   }
 
-  /** The kinds for which the request that would show them was made in time. */
+  /** The kinds for which the request that would show them was made in time, and has come to its end. */
   get tried(): readonly SightingKind[] {
     return sightingKinds.filter((kind) => this.chances.has(kind) || this.found.has(kind));
   }
@@ -83,8 +86,9 @@ export class Sightings {
     if (event.kind === 'session' || event.kind === 'notified') return;
     const { pending } = event;
     if (event.kind === 'asked') return this.noteAsked(event, pending, states);
-    const server = this.sent.get(pending);
+    const { server, kind: tried = null } = this.sent.get(pending) ?? {};
     this.sent.delete(pending);
+    if (tried !== null) this.chances.add(tried);
     const { row, atUs } = seen;
     const [path] = writtenPaths(pending.request);
     if (event.kind === 'answered') this.noteAnswer(event, states);
@@ -103,12 +107,14 @@ export class Sightings {
 
   private noteAsked({ caller }: RequestEvent, pending: Pending, states: ZabStates): void {
     if (caller.connectedUs === null || !isOnOldSide(caller.server, states)) return;
-    this.sent.set(pending, caller.server);
-    const { request } = pending;
-    if (writtenPaths(request).length > 0) this.chances.add('unansweredWrite');
-    else if (!this.changed.has(pathOf(request) ?? '')) return;
-    else if (request.type === 'sync') this.chances.add('staleAfterSync');
-    else this.chances.add(pathOf(request) === DATA ? 'staleRead' : 'oldMembers');
+    this.sent.set(pending, { server: caller.server, kind: this.shownBy(pending.request) });
+  }
+
+  private shownBy(request: ClientRequest): SightingKind | null {
+    if (writtenPaths(request).length > 0) return 'unansweredWrite';
+    if (!this.changed.has(pathOf(request) ?? '')) return null;
+    if (request.type === 'sync') return 'staleAfterSync';
+    return pathOf(request) === DATA ? 'staleRead' : 'oldMembers';
   }
 
   private noteAnswer({ caller: { client }, answered }: Answer, states: ZabStates): void {

@@ -18,11 +18,17 @@ interface Count {
   readonly run: number | null;
 }
 
+export interface Longest extends Count {
+  readonly longestUs: number;
+  /** Of that run, in milliseconds. Null if there is none, or if its results do not say. */
+  readonly tickTime: number | null;
+}
+
 export interface OverlapTally {
   /** The runs that were watched to their end, and had no split brain. */
   readonly withoutSplitBrain: number;
   readonly splitBrain: Count;
-  readonly overlaps: Readonly<Record<OverlapKind, Count & { readonly longestUs: number }>>;
+  readonly overlaps: Readonly<Record<OverlapKind, Longest>>;
   readonly variations: { readonly runs: number; readonly events: number };
   /** `tried`: in how many variations clients had the chance to see it. */
   readonly clients: Readonly<Record<SightingKind, Count & { readonly tried: number }>>;
@@ -42,7 +48,7 @@ const NO_RUNS = ofRun({ index: 0, splitBrain: 'unknown', longestUs: {} });
 export const overlapsOf = (runs: number, eventful: readonly RunOverlaps[]): OverlapTally =>
   eventful.map(ofRun).reduce(mergeOverlaps, { ...NO_RUNS, withoutSplitBrain: runs - eventful.length });
 
-function ofRun({ index, splitBrain, longestUs, variation }: RunOverlaps): OverlapTally {
+function ofRun({ index, splitBrain, longestUs, tickTime, variation }: RunOverlaps): OverlapTally {
   const counted = (isSeen = false): Count => (isSeen ? { runs: 1, run: index } : { runs: 0, run: null });
   return {
     withoutSplitBrain: Number(splitBrain === 'none'),
@@ -50,6 +56,7 @@ function ofRun({ index, splitBrain, longestUs, variation }: RunOverlaps): Overla
     overlaps: tableOf(overlapKinds, (kind) => ({
       ...counted(longestUs[kind] !== undefined),
       longestUs: longestUs[kind] ?? 0,
+      tickTime: longestUs[kind] === undefined ? null : (tickTime ?? null),
     })),
     variations: { runs: Number(variation !== undefined), events: variation?.events ?? 0 },
     clients: tableOf(sightingKinds, (kind) => ({
@@ -69,8 +76,9 @@ export const mergeOverlaps = (a: OverlapTally, b: OverlapTally): OverlapTally =>
   splitBrain: added(a.splitBrain, b.splitBrain),
   overlaps: tableOf(overlapKinds, (kind) => {
     const [x, y] = [a.overlaps[kind], b.overlaps[kind]];
-    const longer = x.longestUs > y.longestUs ? x : y;
-    return { ...longer, ...added(x, y), ...(x.longestUs !== y.longestUs && { run: longer.run }) };
+    const { runs, run } = added(x, y);
+    const isFirst = x.longestUs === y.longestUs ? x.run === run : x.longestUs > y.longestUs;
+    return { ...(isFirst ? x : y), runs };
   }),
   variations: {
     runs: a.variations.runs + b.variations.runs,

@@ -38,6 +38,14 @@ const OPENING_US = 400_000;
 /** For a few requests, where no step can wait for their replies. */
 const REQUESTS_US = 60_000;
 const RECONFIG_PERCENT = 30;
+/** The longest session that a server grants by default. */
+const READER_TICKS = 20;
+
+/** Whether the reader waits to the end of the first overlap. A client leaves a silent server after two thirds of its timeout. */
+export function isWaitedOut(leaders: Leaders, { tickTime }: EnsembleConfig): boolean {
+  const first = leaders.overlaps.find(({ rivals }) => rivals !== null);
+  return first !== undefined && 3 * lengthOf(first, leaders) < 2 * READER_TICKS * tickTime * 1_000;
+}
 
 /**
  * The first overlap is taken, so that a run which is played to its end has the same variation as one that ends early.
@@ -57,15 +65,24 @@ export function variationOf(drawn: Drawn, leaders: Leaders, ensemble: EnsembleCo
     // As late as possible, to change little. Followers leave about syncLimit after a fault.
     const lateUs = rivals.leftUs - (ensemble.syncLimit + 1) * tickUs - OPENING_US;
     const openUs = Math.ceil(Math.max(rivals.establishedUs + 1, lateUs) / 1_000) * 1_000;
+    const serving = leaders.overlaps.find((other) => other.kind === 'serving' && other.row === overlap.row);
     const plan = {
       overlap,
       rivals,
       ensemble,
       through,
       openUs,
+      servesUs: serving === undefined ? 0 : lengthOf(serving, leaders),
       changesMembers: changesMembers(drawn, ensemble),
     };
-    return { story: withClients(drawn.story, plan), fromUs: openUs, untilUs: fromUs + lastsUs + 2 * tickUs };
+    const untilUs = fromUs + lastsUs + 2 * tickUs;
+    const story = withClients(drawn.story, plan);
+    // The story of a branch ends at any moment.
+    return {
+      story: drawn.branchOf ? { ...story, until: duration(untilUs) } : story,
+      fromUs: openUs,
+      untilUs,
+    };
   }
   return null;
 }
@@ -88,14 +105,16 @@ interface Plan {
   /** The server of the old side that its clients use, and when they come. */
   readonly through: ProcessId;
   readonly openUs: number;
+  /** How long both leaders have served without these clients; 0 if one was paused. */
+  readonly servesUs: number;
   readonly changesMembers: boolean;
 }
 
 function withClients(story: Scenario, plan: Plan): Scenario {
-  const { overlap, rivals, ensemble, through, openUs, changesMembers: isChanging } = plan;
+  const { overlap, rivals, ensemble, through, openUs, servesUs, changesMembers: isChanging } = plan;
   const tickUs = ensemble.tickTime * 1_000;
   // The reader outlasts a pause of its server. The session of the holder is the first that the new leader can end.
-  const [long, shortUs] = [duration(20 * tickUs), 2 * tickUs];
+  const [long, shortUs] = [duration(READER_TICKS * tickUs), 2 * tickUs];
   const at = duration(openUs);
   const before: readonly AuthoredStep[] = [
     { at, create: { path: DATA, data: 'old', by: READER, through, timeout: long } },
@@ -112,13 +131,15 @@ function withClients(story: Scenario, plan: Plan): Scenario {
     { set: { path: DATA, data: 'new', ...writer } },
     { exists: { path: LOCK, watch: true, by: WRITER } },
   ];
-  // The write comes last: no later request of its session is answered before it.
   const reads: readonly AuthoredAction[] = [
     { get: { path: DATA, by: READER } },
     ...(isChanging ? [{ get: { path: CONFIG_PATH, by: READER } }] : []),
     { get: { path: DATA, sync: true, by: READER } },
-    { set: { path: DATA, data: 'late', by: READER } },
   ];
+  // No later request of its session is answered before this write. Up to 3.5 that holds for all sessions, so the holder would miss its pings
+  // and leave. Where the overlap is long enough for a second holder, the write therefore waits for its end.
+  const late: AuthoredAction = { set: { path: DATA, data: 'late', by: READER } };
+  const lateUs = servesUs > shortUs ? Math.floor(servesUs - tickUs / 2) : 0;
   const take: AuthoredAction = { create: { path: LOCK, ephemeral: true, by: WRITER } };
   const after = (when: AuthoredWhen, laterUs: number, actions: readonly AuthoredAction[], waitUs = 0) => {
     const moment = rivals.isSettled
@@ -134,9 +155,11 @@ function withClients(story: Scenario, plan: Plan): Scenario {
   ];
   const { clients, names } = clientsOf({ ensemble: story.ensemble, steps: begun });
   const by = clients - names.length + names.indexOf(WRITER) + 1;
+  const written = { event: 'requestAnswered', by, nth: writes.length - 1 };
   const steps = [
     ...begun,
-    ...after({ event: 'requestAnswered', by, nth: writes.length - 1 }, 2 * REQUESTS_US, reads, 1_000),
+    ...after(written, 2 * REQUESTS_US, lateUs > 0 ? reads : [...reads, late], 1_000),
+    ...after(established, lateUs, lateUs > 0 ? [late] : [], lateUs),
     ...after({ event: 'watchFired', by }, shortUs + tickUs + REQUESTS_US, [take]),
   ];
   return { ...story, steps };

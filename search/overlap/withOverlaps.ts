@@ -2,32 +2,44 @@
  * Makes a search say what its runs show about split brain (docs/decisions/0049). The runs keep their stories and digests. One with two
  * established leaders is played a second time, with clients on both sides.
  */
+import type { EnsembleConfig } from '../../model/index.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
 import { type Played, playStory } from '../../scenarios/run/play.ts';
-import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
-import { type Drawn, mapped, type Outcome, type Subject, type Watching } from '../subject.ts';
-import { type OverlapFacts, type OverlapKind, sightingKinds } from './facts.ts';
-import { type Leaders, leadersIn, leadersWatch, lengthOf } from './leaders.ts';
+import { type Drawn, mapped, numberIn, type Outcome, type Subject, type Watching } from '../subject.ts';
+import { type OverlapFacts, type OverlapKind, overlapKinds, sightingKinds } from './facts.ts';
+import { isSplit, type Leaders, leadersIn, leadersWatch, lengthOf, splitWatch } from './leaders.ts';
 import { type Sighting, Sightings } from './sightings.ts';
-import { type Variation, variationOf } from './variation.ts';
+import { isWaitedOut, type Variation, variationOf } from './variation.ts';
 
 export interface OverlapOptions {
   /** The properties that the story of a user may violate. */
   readonly expected?: readonly string[];
+  /** A split brain in a variation ends the search. */
+  readonly isHarmSought?: boolean;
 }
 
 export interface PlayedVariation extends Variation, Played {
+  /** The run or the branch that has got the clients. */
+  readonly of: Drawn;
   readonly leaders: Leaders;
   readonly sightings: Pick<Sightings, 'tried'> & { readonly seen: readonly Sighting[] };
 }
 
+/** A run, or a branch of a guided one, in which leaders have overlapped. */
+export interface Watched {
+  readonly leaders: Leaders;
+  readonly ensemble: EnsembleConfig;
+  readonly isBranch: boolean;
+  readonly drawn: () => Drawn;
+}
+
 /** All that is known about the leaders of one run. */
 export interface Inspected {
-  readonly story: Scenario;
   readonly outcome: Outcome;
   /** Null: the subject did not watch this run, as in that of a program. */
-  readonly leaders: Leaders | null;
+  readonly isSplit: boolean | null;
+  readonly watched: readonly Watched[];
   readonly variation: PlayedVariation | null;
 }
 
@@ -42,76 +54,108 @@ export const hasOverlaps = (subject: Subject): subject is OverlapSubject => 'ins
 export const withOverlaps = (subject: Subject, options: OverlapOptions = {}): OverlapSubject => ({
   ...subject,
   inspect: (drawn) => inspect(subject, drawn, options),
-  play: (drawn) => mapped(inspect(subject, drawn, options), (inspected) => outcomeOf(drawn, inspected)),
+  play: (drawn) => mapped(inspect(subject, drawn, options), (inspected) => outcomeOf(inspected, options)),
 });
 
 /** A variation may take this many times the events of its run. */
 const EVENTS_FACTOR = 10;
 const EVERY_US = 100_000;
 
-type Watched = Pick<Inspected, 'leaders'> & { readonly variation: Variation | null };
+/** The first guided runs get a variation, and then one in so many. It takes longer than all the branches of its run. */
+const VARIED = { first: 4, oneIn: 16 };
 
-function inspect(
-  subject: Subject,
-  drawn: Drawn,
-  { expected = [] }: OverlapOptions,
-): Inspected | Promise<Inspected> {
-  let watched: Watched = { leaders: null, variation: null };
-  const watching: Watching = {
-    properties: [leadersWatch],
-    onEnd(run, ensemble) {
-      const leaders = leadersIn(run);
-      watched = {
-        leaders,
-        variation: leaders.overlaps.length === 0 ? null : variationOf(drawn, leaders, ensemble),
-      };
-    },
-  };
-  return mapped(subject.play(drawn, watching), (outcome) => withVariation(drawn, outcome, watched, expected));
+function isVaried({ guided }: Drawn): boolean {
+  const run = guided === undefined ? 0 : numberIn(guided);
+  return run < VARIED.first || run % VARIED.oneIn === 0;
 }
 
-function withVariation(
-  drawn: Drawn,
+function inspect(subject: Subject, drawn: Drawn, options: OverlapOptions): Inspected | Promise<Inspected> {
+  const watched: Watched[] = [];
+  let splits: boolean | null = null;
+  const watching: Watching = {
+    properties: [leadersWatch, splitWatch],
+    onEnd(run, ensemble, ofBranch) {
+      // A branch has the monitor of the harm.
+      splits ||= ofBranch === undefined && isSplit(run);
+      const leaders = leadersIn(run);
+      if (leaders.overlaps.length === 0) return;
+      watched.push({ leaders, ensemble, isBranch: ofBranch !== undefined, drawn: ofBranch ?? (() => drawn) });
+    },
+  };
+  return mapped(subject.play(drawn, watching), (outcome) => {
+    const isWhole = outcome.failure === null && !outcome.isCutShort;
+    const candidates = watched.filter(({ isBranch }) => !isBranch || isVaried(drawn));
+    const variation = isWhole ? playVariation(candidates, outcome, options) : null;
+    return { outcome, watched, isSplit: splits, variation };
+  });
+}
+
+/** @returns The length of the longest overlap of this kind; null if there is none. */
+function longestOf(leaders: Leaders, kind: OverlapKind): number | null {
+  const lengths = leaders.overlaps.flatMap((overlap) =>
+    overlap.kind === kind ? lengthOf(overlap, leaders) : [],
+  );
+  return lengths.length === 0 ? null : Math.max(...lengths);
+}
+
+/** Clients see the most where both leaders serve for long, and nothing at a leader that is paused for longer than they wait. */
+function playVariation(
+  watched: readonly Watched[],
   outcome: Outcome,
-  { leaders, variation }: Watched,
-  expected: readonly string[],
-): Inspected {
-  const plain = { story: drawn.story, outcome, leaders, variation: null };
-  if (variation === null || outcome.failure !== null || outcome.isCutShort) return plain;
+  { expected = [] }: OverlapOptions,
+): PlayedVariation | null {
+  const longer = (kind: OverlapKind, a: Watched, b: Watched): number =>
+    (longestOf(b.leaders, kind) ?? 0) - (longestOf(a.leaders, kind) ?? 0);
+  const waits = ({ leaders, ensemble }: Watched): number => Number(isWaitedOut(leaders, ensemble));
+  const [best] = watched.toSorted(
+    (a, b) => waits(b) - waits(a) || longer('serving', a, b) || longer('established', a, b),
+  );
+  const drawn = best?.drawn();
+  const variation = best && drawn && variationOf(drawn, best.leaders, best.ensemble);
+  if (!variation) return null;
   const resolved = resolveScenario(variation.story);
   const sightings = new Sightings(resolved.run.ensemble);
+  const properties = [leadersWatch, splitWatch, sightings.watcher];
   const played = playStory(resolved, {
     expected,
     eventsMax: 10_000 + EVENTS_FACTOR * outcome.events,
     everyUs: EVERY_US,
     isOver: ({ world }) => world.nowUs >= variation.untilUs,
-    parts: { skipsOutages: true, isIncomparable: true, properties: [leadersWatch, sightings.watcher] },
+    parts: { skipsOutages: true, isIncomparable: true, properties },
   });
-  return { ...plain, variation: { ...variation, ...played, leaders: leadersIn(played.run), sightings } };
+  return { ...variation, ...played, of: drawn, leaders: leadersIn(played.run), sightings };
 }
 
-function outcomeOf(drawn: Drawn, inspected: Inspected): Outcome {
+function outcomeOf(inspected: Inspected, { isHarmSought = false }: OverlapOptions): Outcome {
   const { outcome, variation } = inspected;
   const overlap = factsOf(inspected);
   if (variation === null) return { ...outcome, overlap };
-  const { failure, story, run } = variation;
+  const { failure, story, run, of } = variation;
   const checked = { ...outcome, overlap, verdicts: withCases(outcome.verdicts, run.verdicts()) };
-  return failure === null ? checked : { ...checked, failure, failed: { ...drawn, story }, convergence: null };
+  if (failure === null) return checked;
+  const harm = isHarmSought && isSplit(run) && ({ harm: 'split-brain' } as const);
+  return { ...checked, ...harm, failure, failed: { ...of, story }, convergence: null };
 }
 
-function factsOf({ outcome, leaders, variation }: Inspected): OverlapFacts {
-  const isFound = outcome.harm === 'split-brain';
-  // Guided runs have the monitor of split brain, and none of overlaps.
-  if (outcome.guided !== undefined) return { splitBrain: isFound ? 'seen' : 'none', longestUs: {} };
-  if (leaders === null) return { splitBrain: 'unknown', longestUs: {} };
+function splitBrainIn({ outcome, isSplit: splits, variation }: Inspected): OverlapFacts['splitBrain'] {
+  if (outcome.harm === 'split-brain' || splits === true || (variation !== null && isSplit(variation.run)))
+    return 'seen';
+  // A branch goes on after a violation.
+  const parts = [outcome.guided === undefined ? outcome : null, variation];
+  const isWhole = parts.every((part) => part === null || (part.failure === null && !part.isCutShort));
+  return splits !== null && isWhole ? 'none' : 'unknown';
+}
+
+function factsOf(inspected: Inspected): OverlapFacts {
+  const { watched, variation } = inspected;
   const longestUs: Partial<Record<OverlapKind, number>> = {};
-  for (const overlap of leaders.overlaps)
-    longestUs[overlap.kind] = Math.max(longestUs[overlap.kind] ?? 0, lengthOf(overlap, leaders));
-  const isSplit = isFound || leaders.isSplit || variation?.leaders.isSplit === true;
-  const isWhole = [outcome, variation].every(
-    (one) => one === null || (one.failure === null && !one.isCutShort),
-  );
-  const facts = { splitBrain: isSplit ? 'seen' : isWhole ? 'none' : 'unknown', longestUs } as const;
+  for (const kind of overlapKinds) {
+    const lengths = watched.flatMap(({ leaders }) => longestOf(leaders, kind) ?? []);
+    if (lengths.length > 0) longestUs[kind] = Math.max(...lengths);
+  }
+  // The branches of one run have the same timeouts.
+  const tickTime = watched[0]?.ensemble.tickTime;
+  const facts = { splitBrain: splitBrainIn(inspected), longestUs, ...(tickTime && { tickTime }) };
   if (variation === null) return facts;
   const { run, sightings } = variation;
   const seen = sightingKinds.filter((kind) => sightings.seen.some((one) => one.kind === kind));

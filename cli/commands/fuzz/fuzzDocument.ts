@@ -61,7 +61,10 @@ export function fuzzDocument(
     verdicts: { ...verdicts(summary, context.language), cutShort },
     properties: verdictsOf(summary),
     probes: probeNames.map((name) => ({ name, runs: summary.reached[name] ?? 0 })),
-    ...(summary.overlaps && { splitBrain: overlapDocument(summary.overlaps, runs, setting.drawOptions) }),
+    tickTime: setting.tickTime ?? null,
+    ...(summary.overlaps && {
+      splitBrain: { ...overlapDocument(summary.overlaps, runs, setting.drawOptions), gaps: setting.gaps },
+    }),
     failures: reports.map((report) => ({
       ...failureEntry(checked, report.record, context),
       ...runFields(report),
@@ -70,11 +73,13 @@ export function fuzzDocument(
   };
 }
 
-function verdicts({ recoverable, slowestMs, slowestRun, unrecoverable }: Summary, language: Language) {
+function verdicts(summary: Summary, language: Language) {
+  const { recoverable, slowestMs, slowestRun, slowestTickTime, unrecoverable } = summary;
   return {
     recoverable,
     slowestMs,
     slowestRun: slowestRun ?? null,
+    slowestTickTime: slowestTickTime ?? null,
     unrecoverable: unrecoverable.map(({ because, runs, first = null }) => ({
       because: say(because, language),
       runs,

@@ -8,9 +8,10 @@ import { writeStory } from '../../../scenarios/story/syntax/writeStory.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
-import { type Leaders, lengthOf } from '../../../search/overlap/leaders.ts';
+import { type OverlapKind, overlapKinds } from '../../../search/overlap/facts.ts';
+import { type Leaders, lengthOf, type Overlap } from '../../../search/overlap/leaders.ts';
 import type { Sighting } from '../../../search/overlap/sightings.ts';
-import { hasOverlaps, type PlayedVariation } from '../../../search/overlap/withOverlaps.ts';
+import { hasOverlaps, type PlayedVariation, type Watched } from '../../../search/overlap/withOverlaps.ts';
 import type { Subject } from '../../../search/subject.ts';
 import { Trace } from '../../../sim/index.ts';
 import { pageLink } from '../../files/link.ts';
@@ -52,11 +53,16 @@ export async function inspectedLines(
 ): Promise<readonly string[]> {
   const { setting, subject } = chosen;
   if (!hasOverlaps(subject)) return [];
-  const { story, outcome, leaders, variation } = await subject.inspect(
+  const { outcome, watched, variation } = await subject.inspect(
     subject.draw(seedOfCase(setting.seed, setting.first)),
   );
-  const [longest] = leaders?.overlaps.toSorted((a, b) => lengthOf(b, leaders) - lengthOf(a, leaders)) ?? [];
-  if (leaders === null || longest === undefined) return [];
+  // The branches of a guided run may have hundreds of overlaps. Each line of the summary is about the longest of its kind.
+  const ofKinds = overlapKinds.flatMap((kind) => longestIn(watched, kind) ?? []);
+  const [first] = ofKinds;
+  if (first === undefined) return [];
+  const { leaders, drawn, overlap: longest } = first;
+  const { story } = drawn();
+  const spans = watched.length === 1 ? spansOf(leaders) : ofKinds;
   const { columns, paint } = layout;
   const resolved = resolveScenario(variation?.story ?? story);
   const { tickTime, syncLimit } = resolved.run.ensemble;
@@ -74,10 +80,10 @@ export async function inspectedLines(
         };
   const heading = overlapMessage(variation === null ? 'overlap.narrated' : 'overlap.narratedVariation');
   const blocks = variation && [
-    overlapBlock(variation.leaders, context),
+    overlapBlock(spansOf(variation.leaders), tickTime, context),
     clientsBlock(variation, resolved, context),
   ];
-  const own = ['', ...table([overlapBlock(leaders, context)], columns, paint)];
+  const own = ['', ...table([overlapBlock(spans, tickTime, context)], columns, paint)];
   const seen = blocks === null ? [] : ['', ...table(blocks, columns, paint)];
   // The report of a failure has a narration and a link.
   if (outcome.failure !== null || (variation?.failure ?? null) !== null)
@@ -93,12 +99,29 @@ export async function inspectedLines(
   ];
 }
 
-const overlapBlock = (leaders: Leaders, context: Context): Block => [
+interface Span {
+  readonly overlap: Overlap;
+  readonly lastedUs: number;
+}
+
+const spansOf = (leaders: Leaders): readonly Span[] =>
+  leaders.overlaps.map((overlap) => ({ overlap, lastedUs: lengthOf(overlap, leaders) }));
+
+const longestIn = (watched: readonly Watched[], kind: OverlapKind): (Span & Watched) | undefined =>
+  watched
+    .flatMap((run) => spansOf(run.leaders).map((span) => ({ ...run, ...span })))
+    .filter(({ overlap }) => overlap.kind === kind)
+    .toSorted((a, b) => b.lastedUs - a.lastedUs)[0];
+
+const overlapBlock = (spans: readonly Span[], tickTime: number, context: Context): Block => [
   context.text(overlapMessage('overlap.ofRun')),
-  leaders.overlaps.map(
-    (one) =>
-      `· ${context.text(overlapMessage('overlap.span', { ...one, lastedUs: lengthOf(one, leaders) }))}`,
-  ),
+  [
+    ...spans.map(
+      ({ overlap, lastedUs }) =>
+        `· ${context.text(overlapMessage('overlap.span', { ...overlap, lastedUs }))}`,
+    ),
+    context.text(overlapMessage('overlap.tickTime', { tickTime })),
+  ],
 ];
 
 function clientsBlock({ sightings }: PlayedVariation, scenario: ResolvedScenario, context: Context): Block {

@@ -18,11 +18,12 @@ const commandOf = (options: readonly string[], run: number | null): string | nul
   run === null ? null : shellWords(['zablab', 'fuzz', ...options, '--only', String(run)]);
 
 /**
- * @param options - The words after `zablab fuzz` that determine the runs. Guided ones do not count overlaps.
+ * @param counts - `guided`: the guided runs in a file of results. Those of 0.6.0 and earlier did not watch for overlaps.
+ * @param options - The words after `zablab fuzz` that determine the runs.
  */
 export function overlapItems(
   tally: OverlapTally,
-  { runs, guided }: { readonly runs: number; readonly guided: number },
+  { runs, guided = 0 }: { readonly runs: number; readonly guided?: number },
   options: readonly string[],
   context: Context,
 ): readonly Paragraph[] {
@@ -40,13 +41,13 @@ export function overlapItems(
     ...(run === null ? [] : [[overlapMessage('overlap.first', { run }), run] as const]),
   );
   if (overlaps.leading.runs === 0)
-    return tally.withoutSplitBrain === runs && guided < runs
-      ? [answer, paragraph(overlapMessage('overlap.never', { runs: runs - guided, guided }))]
+    return tally.withoutSplitBrain === runs && guided === 0
+      ? [answer, paragraph(overlapMessage('overlap.never'))]
       : [answer];
   return [
     answer,
     paragraph(
-      overlapMessage('overlap.heading', { runs: runs - guided, guided }),
+      overlapMessage('overlap.heading'),
       ...overlapKinds.map(
         (kind) => [overlapMessage('overlap.kind', { kind, ...overlaps[kind] }), overlaps[kind].run] as const,
       ),

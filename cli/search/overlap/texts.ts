@@ -1,6 +1,8 @@
 /** What a search says about split brain, and about leaders that overlap. */
 import { grouped, list, moment } from '../../../scenarios/text/format.ts';
 import type { OverlapKind, SightingKind } from '../../../search/overlap/facts.ts';
+import type { SetupGap } from '../../../search/overlap/premises.ts';
+import type { Longest } from '../../../search/overlap/tally.ts';
 import { clientText } from '../../../scenarios/text/narration/party.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { unbroken } from '../../terminal/width.ts';
@@ -23,6 +25,25 @@ const sightings: Readonly<Record<SightingKind, string>> = {
   unansweredWrite: 'a write without an answer',
 };
 
+const setupGaps: Readonly<Record<SetupGap, string>> = {
+  lists: 'servers have different lists of members',
+  reconfig: 'a reconfig changes the members',
+  oracle: 'with an oracle, one of two servers is a quorum',
+  disk: 'a disk can lose what its server has acknowledged',
+};
+
+const ticks = (tickTime: number | null): string =>
+  tickTime === null ? 'tickTime not recorded' : unbroken(`tickTime ${tickTime} ms`);
+
+/** `more`: how many are not named. */
+interface Bugs {
+  readonly names: readonly string[];
+  readonly more: number;
+}
+
+const bugs = ({ names, more }: Bugs): string =>
+  `${names.length === 1 ? 'the bug' : 'the bugs'} ${list(more === 0 ? names : [...names, `${more} more`], 'en')}`;
+
 export interface Party {
   readonly client: number | string;
   readonly server: number;
@@ -31,7 +52,14 @@ export interface Party {
 
 export const english = {
   'overlap.quorumsMeet': () =>
-    'With one list of members, any two quorums have a server in common. That server promises each epoch only once, so the protocol allows no split brain. This guarantee can fail if servers have different lists, if a disk loses what it has synced, or with a reconfig.',
+    'With one list of members, any two quorums have a server in common. That server promises each epoch only once, and keeps what it has acknowledged, so the protocol allows no split brain. This guarantee can fail if servers have different lists, if a disk loses what it has synced, with a reconfig, or through known bugs that these runs do not have.',
+  'overlap.noProof': () => 'Runs are evidence, not proof. A split brain is not ruled out here:',
+  'overlap.setup': (p: { gap: SetupGap }) => setupGaps[p.gap],
+  'overlap.epochBugs': (p: Bugs) => `${bugs(p)} can break the rules that give each epoch one leader`,
+  'overlap.lossBugs': (p: Bugs) =>
+    `${bugs(p)} can lose an acknowledged transaction, which an old leader may still commit`,
+  'overlap.unchecked': (p: { releases: readonly string[] }) =>
+    `the bugs of ZooKeeper ${list(p.releases, 'en')} were not checked`,
   'overlap.noSplit': (p: { runs: number }) =>
     `No split brain in ${runs(p.runs)}: no two leaders served in one epoch, and none committed different histories.`,
   'overlap.partly': (p: { runs: number; unknown: number }) =>
@@ -41,14 +69,11 @@ export const english = {
   'overlap.split': (p: { runs: number; of: number }) =>
     `Split brain in ${grouped(p.runs)} of ${runs(p.of)}: two leaders of one epoch, or two that committed different histories.`,
   'overlap.first': (p: { run: number }) => `first in run ${p.run}`,
-  'overlap.never': (p: { runs: number; guided: number }) =>
-    p.guided === 0
-      ? 'No run had two servers that were LEADING at once.'
-      : `In the ${runs(p.runs)} that were not coverage-guided, no two servers were LEADING at once.`,
-  'overlap.heading': (p: { runs: number; guided: number }) =>
-    `A leader that was replaced does not know it at once. ${p.guided === 0 ? 'Runs' : `Of the ${runs(p.runs)} that were not coverage-guided, those`} in which two servers were both:`,
-  'overlap.kind': (p: { kind: OverlapKind; runs: number; longestUs: number }) =>
-    `${states[p.kind]}: ${p.runs === 0 ? 'in no run' : `in ${runs(p.runs)}, for at most ${at(p.longestUs)}`}`,
+  'overlap.never': () => 'No run had two servers that were LEADING at once.',
+  'overlap.heading': () =>
+    'A leader that was replaced does not know it at once. Runs in which two servers were both:',
+  'overlap.kind': (p: Longest & { kind: OverlapKind }) =>
+    `${states[p.kind]}: ${p.runs === 0 ? 'in no run' : `in ${runs(p.runs)}, for at most ${at(p.longestUs)} (${ticks(p.tickTime)})`}`,
   'overlap.notVaried': () => 'What clients see during an overlap was not checked: no run was suitable.',
   'overlap.varied': (p: { runs: number }) =>
     `${runs(p.runs)} with two established leaders ${p.runs === 1 ? 'was' : 'were'} repeated with clients at both leaders. Results at the old leader:`,
@@ -62,6 +87,7 @@ export const english = {
   'overlap.ofRun': () => 'overlaps',
   'overlap.span': (p: { kind: OverlapKind; servers: readonly number[]; fromUs: number; lastedUs: number }) =>
     `${at(p.lastedUs)} from ${at(p.fromUs)}: ${list(p.servers, 'en')} were ${states[p.kind]}`,
+  'overlap.tickTime': (p: { tickTime: number }) => `with ${ticks(p.tickTime)}`,
   'overlap.narrated': () => 'The run, around its longest overlap:',
   'overlap.narratedVariation': () =>
     'The run again, with clients at each of its first two overlapping leaders:',

@@ -131,8 +131,14 @@ export const fuzzInEnglish = {
   'fuzz.perCpuMinute': (p: { runsPerCpuMinute: number; failuresPerCpuMinute: number }) =>
     `rate per CPU minute: ${rate(p.runsPerCpuMinute)} runs, ${rate(p.failuresPerCpuMinute)} of them failures`,
   'fuzz.verdicts': () => 'recovery',
-  'fuzz.recoverable': (p: { runs: number; slowest: string; run?: number | undefined }) =>
-    `${runs(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}${p.run === undefined ? '' : ` (--only ${p.run})`}`,
+  'fuzz.tickTime': (p: { tickTime: number }) => `tickTime ${p.tickTime} ms`,
+  'fuzz.recoverable': (p: {
+    runs: number;
+    slowest: string;
+    tickTime?: number | undefined;
+    run?: number | undefined;
+  }) =>
+    `${runs(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}${p.tickTime === undefined ? '' : ` with tickTime\u00a0${p.tickTime}\u00a0ms`}${p.run === undefined ? '' : ` (--only ${p.run})`}`,
   'fuzz.unrecoverable': (p: { runs: number; first: number | null; because: string }) =>
     `${runs(p.runs)} could not recover: ${p.because}${p.first === null ? '' : ` (${p.runs === 1 ? '' : 'first in '}run\u00a0${p.first})`}`,
   'fuzz.reused': (p: { runs: number }) =>

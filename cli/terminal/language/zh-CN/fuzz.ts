@@ -83,8 +83,9 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.perCpuMinute': (p) =>
     `每分钟 CPU 时间：${rate(p.runsPerCpuMinute)} 次运行，其中 ${rate(p.failuresPerCpuMinute)} 次失败`,
   'fuzz.verdicts': () => '恢复',
+  'fuzz.tickTime': (p) => `tickTime ${p.tickTime} ms`,
   'fuzz.recoverable': (p) =>
-    `${grouped(p.runs)} 次可恢复${p.runs === 0 ? '' : `，最慢的用时 ${p.slowest}`}${p.run === undefined ? '' : `（--only ${p.run}）`}`,
+    `${grouped(p.runs)} 次可恢复${p.runs === 0 ? '' : `，最慢的用时 ${p.slowest}`}${p.tickTime === undefined ? '' : `，tickTime\u00a0${p.tickTime}\u00a0ms`}${p.run === undefined ? '' : `（--only ${p.run}）`}`,
   'fuzz.unrecoverable': (p) =>
     `${grouped(p.runs)} 次不可恢复：${p.because}${p.first === null ? '' : `（${p.runs === 1 ? '' : '首次为'}运行 ${p.first}）`}`,
   'fuzz.reused': (p) => `${grouped(p.runs)} 次读自结果文件，未重新运行`,

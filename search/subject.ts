@@ -105,7 +105,8 @@ export interface Outcome {
 export interface Watching {
   /** Of the mood `sometimes`, so that they fail no run. */
   readonly properties: readonly Property<ZabProcess>[];
-  onEnd(run: ZabRun, ensemble: EnsembleConfig): void;
+  /** @param ofBranch - Makes the story of a branch. A guided run calls this at the end of each, and gives them its own properties. */
+  onEnd(run: ZabRun, ensemble: EnsembleConfig, ofBranch?: () => Drawn): void;
 }
 
 /** A failing run as a story that needs no program, from which its capsule and its explanation are made. */
@@ -142,7 +143,7 @@ export interface Subject {
   readonly idleSteps?: (() => readonly Remark[] | Promise<readonly Remark[]>) | undefined;
   /** @returns The guided runs that have this one, or else the next ones. A thread that has not played the earlier of them does so first. */
   readonly spanFrom?: (run: number) => Span;
-  /** @param watching - Only runs that are plain stories follow it. */
+  /** @param watching - The run of a program does not follow it. */
   play(drawn: Drawn, watching?: Watching): Outcome | Promise<Outcome>;
   /** @returns Null if the run does not fail in this way. */
   readonly shrink: (

@@ -62,6 +62,8 @@ export interface Counts extends Readonly<Record<Counter, number>> {
   readonly unrecoverable: readonly Unrecoverable[];
   /** Number of the first run whose recovery took `slowestMs`. */
   readonly slowestRun?: number | undefined;
+  /** Of that run, in milliseconds. */
+  readonly slowestTickTime?: number | undefined;
   /** Absent if no run was guided. */
   readonly guided?: GuidedCounts | undefined;
   /** Only of the search for the fewest faults. */
@@ -139,6 +141,7 @@ export function countsOf(index: number, run: Outcome): Counts {
     unrecoverable,
     guided,
     slowestRun: end?.kind === 'recoverable' ? index : undefined,
+    slowestTickTime: end?.kind === 'recoverable' ? end.tickTime : undefined,
     levels: run.levels && joinedLevels([...run.levels]),
   };
 }
@@ -150,9 +153,11 @@ export function mergeCounts(...all: readonly Counts[]): Counts {
   const counts = byCounter((name) => ofAll(all, name, counters[name].merge) ?? 0);
   const reasons = all.flatMap(({ unrecoverable }) => unrecoverable);
   const slowest = all.filter(({ slowestMs }) => slowestMs === counts.slowestMs);
+  const slowestRun = ofAll<'slowestRun', number>(slowest, 'slowestRun', Math.min);
   // Here and below, a spread with more fields after it would slow down a large report.
   return Object.assign(counts, {
-    slowestRun: ofAll<'slowestRun', number>(slowest, 'slowestRun', Math.min),
+    slowestRun,
+    slowestTickTime: slowest.find((part) => part.slowestRun === slowestRun)?.slowestTickTime,
     reached: sumsOf(all.map(({ reached }) => reached)),
     exercised: sumsOf(all.map(({ exercised }) => exercised)),
     unrecoverable: joined(reasons, firstOf, reasonOf, (one, later) => ({
@@ -185,6 +190,7 @@ export function tallyOf(chunk: Chunk): Tally {
     unrecoverable,
     guided,
     slowestRun: chunk.slowestRun,
+    slowestTickTime: chunk.slowestTickTime,
     entries: [...account, ...bad].map((entry) => ({ from, entry })),
     levels: chunk.levels,
     groups: joinedGroups(failures.map(groupOf)),

@@ -29,6 +29,7 @@ import { RUNS_MAX, searchOptions } from './searchOptions.ts';
 import type { SearchPlan } from '../../search/driver.ts';
 import { ScenarioError, type ScenarioWarning } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { acceptedBugs } from './acceptOption.ts';
+import type { Gaps } from '../../search/overlap/premises.ts';
 import type { Listed } from '../../search/subject.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import { faultLimitsOf } from './faultOptions.ts';
@@ -67,8 +68,10 @@ export interface FuzzSetting extends Limits {
   readonly story: Scenario | null;
   /** What is wrong with a configuration, whatever the runs show. */
   readonly objections?: Account;
-  /** It has one list of members and loses no disk, and the search is for a split brain. */
-  readonly isForOverlaps?: boolean;
+  /** In a search of a story for a split brain: what keeps the protocol from ruling one out. */
+  readonly gaps?: Gaps | undefined;
+  /** Of a file, in milliseconds. Generated ensembles each have their own. */
+  readonly tickTime?: number;
   /** The file is a module that exports an invariant. */
   readonly isInvariant?: boolean;
   /** Of the run of the story as it is written. */

@@ -37,7 +37,7 @@ export function headingLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { profile, file, story, find, bug, release, servers, settings } = setting;
+  const { profile, file, story, find, bug, release, servers, settings, tickTime } = setting;
   const all = [
     find !== null && isDetailed ? context.text(guidedMessage('guided.heading', { harm: find })) : null,
     profile === null ? file : context.text({ id: 'fuzz.profile', params: { profile } }),
@@ -46,6 +46,7 @@ export function headingLines(
     servers === null || (story !== null && !isDetailed)
       ? null
       : context.text({ id: 'fuzz.servers', params: { servers } }),
+    tickTime === undefined ? null : context.text({ id: 'fuzz.tickTime', params: { tickTime } }),
     context.text({ id: 'fuzz.seed', params: setting }),
     isDetailed || !setting.savesThreads ? context.text({ id: 'fuzz.workers', params: setting }) : null,
     ...settings,
@@ -219,7 +220,8 @@ function verdictTexts(summary: Summary, context: Context): readonly string[] {
   );
   const undecided = summary.guided === undefined ? failed : Math.min(failed, summary.runs - known);
   const slowest = unbroken(moment(slowestMs * 1_000, 1));
-  const recovered = { runs: recoverable, slowest, run: summary.runs > 1 ? summary.slowestRun : undefined };
+  const run = summary.runs > 1 ? summary.slowestRun : undefined;
+  const recovered = { runs: recoverable, slowest, tickTime: summary.slowestTickTime, run };
   return [
     ...(summary.guided?.runs === summary.runs
       ? []

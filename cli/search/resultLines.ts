@@ -196,7 +196,7 @@ const CAMPAIGN = object(
 
 const overlaps = object(
   { index: count, splitBrain: is.word('none', 'seen', 'unknown'), longestUs: counts },
-  { variation: object({ tried: texts, seen: texts }, { events: count }) },
+  { tickTime: count, variation: object({ tried: texts, seen: texts }, { events: count }) },
 );
 const drawn = object({ story: object({ steps: listOf(is.anything) }) });
 const CHUNK = object(
@@ -215,6 +215,7 @@ const CHUNK = object(
     ...byCounter(() => count),
     slowestMs: is.number(),
     slowestRun: count,
+    slowestTickTime: count,
     exercised: counts,
     guided: object({ runs: count, branches: count, loops: count }),
     levels: listOf(

@@ -45,10 +45,10 @@ async function newSubject(options: SubjectOptions): Promise<Subject> {
   const subject = await plainSubject(options);
   if ('endsAtBug' in options) return endingAt(options.endsAtBug, subject);
   if (!isForSplitBrain(options) || subject.listed || 'skipsOverlaps' in options) return subject;
-  return withOverlaps(
-    subject,
-    'story' in options ? { expected: breachesOf(resolveScenario(options.story).run) } : {},
-  );
+  return withOverlaps(subject, {
+    isHarmSought: 'find' in options && options.find === 'split-brain',
+    ...('story' in options && { expected: breachesOf(resolveScenario(options.story).run) }),
+  });
 }
 
 /** The search ends at the first failure that needs this bug. */

@@ -38,6 +38,8 @@ export interface BugRecord<Name extends string> {
   readonly fixedWith?: string;
   /** Another bug, without which it cannot occur. */
   readonly needs?: Name;
+  /** It cannot occur in an ensemble without observers. */
+  readonly needsObservers?: true;
   /** With `--search`: the profile that draws the requests or faults that it needs; by default, `writes`. */
   readonly profile?: 'sessions' | 'disk' | 'reconfig';
   /** It has no variant, and is part of the score. */

@@ -21,7 +21,7 @@ import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { overlapVerbs } from '../added/longOverlap.ts';
-import { allQuorumsMeet } from '../overlap/quorumsMeet.ts';
+import { gapsIn, rulesOutSplitBrain } from '../overlap/premises.ts';
 import { addTo, closingOf, type Frame, frameOf } from '../added/frame.ts';
 import { Audit, type Convergence } from '../fuzz/convergence.ts';
 import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
@@ -177,8 +177,16 @@ export function storySubject(
   own: Scenario,
   { isFull = false, isAdapted = false, find, verbs, maxFaults, accept = [], eachFault }: StoryOptions = {},
 ): Subject & { readonly frame: Frame } {
-  const isForOverlaps = find === 'split-brain' && (verbs ?? eachFault) === undefined && allQuorumsMeet(own);
-  const frame = { ...frameOf(own), verbs: isForOverlaps ? overlapVerbs : verbs, maxFaults };
+  const gaps = find === 'split-brain' && eachFault === undefined ? gapsIn(own, verbs) : null;
+  const isForOverlaps = gaps !== null && rulesOutSplitBrain(gaps);
+  // Where only a bug can give a split brain, it is rare, and most of the answer is what an old leader does.
+  const drawsOverlaps = gaps?.setup.length === 0;
+  const frame = {
+    ...frameOf(own),
+    verbs: verbs ?? (isForOverlaps ? overlapVerbs : undefined),
+    maxFaults,
+    watchesLeaders: gaps !== null,
+  };
   const { expectedInRecovery: expected, eventsMax } = frame;
   const plain = unlessAccepted(own, namedBugs(accept), (one) => accountAsWritten(one, eventsMax));
   const idle = idleSteps(own, plain);
@@ -195,7 +203,7 @@ export function storySubject(
     idleSteps: () => idle,
     draw: (seed) =>
       drawWithin({ verbs, maxFaults }, seed, (one) => ({
-        story: addTo(frame, one, isForOverlaps ? 'overlap' : 'workload'),
+        story: addTo(frame, one, drawsOverlaps ? 'overlap' : 'workload'),
         kept: frame.story.steps.length,
       })),
     play(drawn, watching) {
@@ -261,8 +269,8 @@ export function storySubject(
     events: frame.events,
     find,
     share: shareFor(find),
+    drawsOverlaps,
     account: asWritten,
   } as const;
-  // Guided runs measure no overlaps.
   return { ...(isForOverlaps ? aimed : withGuidedRuns(aimed, guide)), frame };
 }

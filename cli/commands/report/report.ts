@@ -77,6 +77,7 @@ export async function report(
   reports.printJson(whole, {
     file: path,
     ...byCounter((name) => results[name]),
+    slowestTickTime: results.slowestTickTime ?? null,
     countedTwice: results.countedTwice,
     campaigns: coverage,
     builds,

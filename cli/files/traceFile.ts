@@ -4,6 +4,7 @@
  * other line is a row. The header contains the story twice: as a story that can be run again, and in the
  * canonical form that the digest is computed from.
  */
+import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
 import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
 import { openOutput, type OutputFile, type Place } from './files.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
@@ -93,7 +94,7 @@ function headerText(origin: TraceOrigin, { digest, rows, events, endedAtMs }: Tr
     endedAtMs,
     trace: TRACE_VERSION,
     build: BUILD,
-    scenario,
+    scenario: withReleaseAndBugs(scenario),
     run,
   };
   return JSON.stringify(header);

@@ -10,6 +10,8 @@ import { english } from '../../api/sentences.ts';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import * as is from '../../scenarios/story/shape/typed.ts';
 import { type Language, languages } from '../../scenarios/text/language.ts';
+import type { ReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
+import { bugModes } from '../../model/index.ts';
 import { safetySteps } from '../../model/safetySteps.ts';
 import { isAddress } from '../files/link.ts';
 import { type Cause, CAUSE_ROLES, type InquiryRecord, type Note } from '../output/report/record.ts';
@@ -24,7 +26,8 @@ import { asText, streamDecoder } from '../../scenarios/story/syntax/decode.ts';
 /** Format 1 has no `results`, `build` or `plan`. */
 export const RESULTS_VERSION = 2;
 
-export interface CampaignLine {
+/** Results up to 0.6.0 have no release and no bugs. */
+export interface CampaignLine extends Partial<ReleaseAndBugs> {
   readonly type: 'campaign';
   /** Names the campaign in the other lines. */
   readonly campaign: string;
@@ -132,8 +135,14 @@ export function* inUtf8(chunks: Iterable<Buffer>): Generator<Buffer> {
   for (const chunk of chunks) yield Buffer.from(decode(chunk));
 }
 
-/** Reads a file of any size. @param path - For messages. @throws InputError if a later release has written it. */
-export function* readResults(chunks: Iterable<Buffer>, path: string): Generator<PlacedLine> {
+/**
+ * Reads a file of any size.
+ *
+ * @param path - For messages.
+ * @param beginning - Of the wanted lines. The others are not parsed.
+ * @throws InputError if a later release has written it.
+ */
+export function* readResults(chunks: Iterable<Buffer>, path: string, beginning = ''): Generator<PlacedLine> {
   let begun: Buffer[] = [];
   let [offset, length] = [0, 0];
   function* end(last: Buffer): Generator<PlacedLine> {
@@ -141,7 +150,7 @@ export function* readResults(chunks: Iterable<Buffer>, path: string): Generator<
       length > LINE_BYTES_MAX
         ? '?'
         : asText(begun.length === 0 ? last : Buffer.concat([...begun, last])).trim();
-    if (text !== '') yield { line: resultLineOf(text, path), offset };
+    if (text !== '' && text.startsWith(beginning)) yield { line: resultLineOf(text, path), offset };
     [offset, length, begun] = [offset + length + last.length + 1, 0, []];
   }
   for (const chunk of chunks) {
@@ -191,7 +200,13 @@ const shard = object({ index: count, count: is.integer(0, 1_000) });
 const VERSIONED = object({}, { results: count });
 const CAMPAIGN = object(
   { zablab: text, options: texts },
-  { build: text, plan: object({ from: count, shard }, { runs: orNull(count) }), objections: account },
+  {
+    build: text,
+    plan: object({ from: count, shard }, { runs: orNull(count) }),
+    objections: account,
+    release: text,
+    bugs: is.word(...bugModes),
+  },
 );
 
 const overlaps = object(
@@ -268,7 +283,6 @@ const inSomeInquiries: Record<Exclude<keyof InquiryRecord, keyof typeof inEachIn
   faults: texts,
   procedure: inBothLanguages,
   remedy: inBothLanguages,
-  release: text,
   sought: harm,
   budgetRanOut: is.boolean,
   continuations: count,

@@ -10,7 +10,15 @@ import { BUILD } from '../../scenarios/run/version.ts';
 import type { ChunkStore, StoredChunk, TimedChunk } from './campaign.ts';
 import { damageIn, type FailureReport } from './failureReport.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
-import { placeField, placesOf, readResults, type ResultLine, RESULTS_VERSION } from './resultLines.ts';
+import {
+  placeField,
+  placesOf,
+  readResults,
+  type CampaignLine,
+  type ResultLine,
+  RESULTS_VERSION,
+} from './resultLines.ts';
+import { ifPossible } from '../../sim/data/thrown.ts';
 import { linkOf } from '../output/report/problems.ts';
 
 /** Runs in each chunk, and so in each line. */
@@ -25,7 +33,10 @@ const RUNS_MAX = 1_023;
 /** A number takes less memory than a text, and there may be millions. Of two chunks that begin alike, the longer comes first. */
 const keyOf = (from: number, runs: number): number => from * (RUNS_MAX + 1) + RUNS_MAX - runs;
 
-type Searched = Pick<FuzzSetting, 'drawOptions' | 'options' | 'plan' | 'file' | 'objections'> & {
+type Searched = Pick<
+  FuzzSetting,
+  'drawOptions' | 'options' | 'plan' | 'file' | 'objections' | 'story' | 'release' | 'bugs'
+> & {
   readonly positionOf: (path: Path) => Position | null;
 };
 
@@ -46,7 +57,7 @@ export class ResultsFile implements ChunkStore {
   /** @throws InputError if the file cannot be written. */
   constructor(shown: string, searched: Searched, place: Place) {
     const { build } = this;
-    const { drawOptions, options, plan, objections = [] } = searched;
+    const { drawOptions, options, plan, story, release, bugs, objections = [] } = searched;
     this.searched = searched;
     this.shown = shown;
     this.path = resolve(place.directory, shown);
@@ -67,11 +78,13 @@ export class ResultsFile implements ChunkStore {
       zablab: ownVersion(),
       build,
       options: drawOptions,
+      release: story?.ensemble.release ?? release,
+      bugs,
       plan,
       ...(objections.length > 0 && { objections }),
     };
     this.heading = `${JSON.stringify(line)}\n`;
-    if (existsSync(this.path) && statSync(this.path).isFile()) this.index();
+    if (isFile(this.path)) this.index();
   }
 
   /** Runs of this campaign that were in the file. */
@@ -130,7 +143,7 @@ export class ResultsFile implements ChunkStore {
 
   private index(): void {
     const ofOtherBuilds = new Set<string>();
-    for (const { line, offset } of readResults(this.bytesFrom(0, 1_048_576), this.shown)) {
+    for (const { line, offset } of readResults(bytesFrom(this.path, 0, 1_048_576), this.shown)) {
       if (line?.type === 'campaign' && line.build !== this.build) ofOtherBuilds.add(line.campaign);
       if (line?.type !== 'chunk') continue;
       if (ofOtherBuilds.has(line.campaign)) this.runsOfOtherBuilds += line.runs;
@@ -138,13 +151,13 @@ export class ResultsFile implements ChunkStore {
         this.offsets.set(keyOf(line.from, line.runs), offset);
     }
     // The process may have been killed while it wrote a line.
-    const [last = '\n'] = this.bytesFrom(Math.max(0, statSync(this.path).size - 1), 1);
+    const [last = '\n'] = bytesFrom(this.path, Math.max(0, statSync(this.path).size - 1), 1);
     if (last.toString() !== '\n') this.heading = `\n${this.heading}`;
   }
 
   /** The run of an internal error is not part of its chunk, so it is played again. */
   private read(key: number): TimedChunk | null {
-    const [found] = readResults(this.bytesFrom(this.offsets.get(key) ?? 0, 8_192), this.shown);
+    const [found] = readResults(bytesFrom(this.path, this.offsets.get(key) ?? 0, 8_192), this.shown);
     const line = found?.line;
     const isSame = line?.type === 'chunk' && keyOf(line.from, line.runs) === key;
     return isSame ? { ...line, fault: null, isReused: true } : null;
@@ -153,19 +166,38 @@ export class ResultsFile implements ChunkStore {
   private write(line: ResultLine): void {
     this.file.write(`${JSON.stringify(line)}\n`);
   }
+}
 
-  private *bytesFrom(offset: number, size: number): Generator<Buffer> {
-    const descriptor = openSync(this.path, 'r');
-    try {
-      for (let at = offset; ;) {
-        const bytes = Buffer.allocUnsafe(size);
-        const read = readSync(descriptor, bytes, 0, size, at);
-        if (read === 0) return;
-        at += read;
-        yield bytes.subarray(0, read);
-      }
-    } finally {
-      closeSync(descriptor);
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+
+/** @returns The campaigns that a file of results has begun; none if there is no such file, or if it cannot be read. */
+export function campaignsIn(shown: string, { directory }: Place): readonly CampaignLine[] {
+  const path = resolve(directory, shown);
+  const lines = () =>
+    readResults(bytesFrom(path, 0, 1_048_576), shown, '{"type":"campaign"').map(({ line }) => line);
+  // `ResultsFile` says what is wrong with the file.
+  return (
+    ifPossible(() =>
+      isFile(path)
+        ? lines()
+            .filter((line) => line?.type === 'campaign')
+            .toArray()
+        : [],
+    ) ?? []
+  );
+}
+
+function* bytesFrom(path: string, offset: number, size: number): Generator<Buffer> {
+  const descriptor = openSync(path, 'r');
+  try {
+    for (let at = offset; ;) {
+      const bytes = Buffer.allocUnsafe(size);
+      const read = readSync(descriptor, bytes, 0, size, at);
+      if (read === 0) return;
+      at += read;
+      yield bytes.subarray(0, read);
     }
+  } finally {
+    closeSync(descriptor);
   }
 }

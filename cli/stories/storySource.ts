@@ -6,7 +6,6 @@ import { readRecorded, type RecordedPart } from '../../clients/host/readRecorded
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { bugStories, stories, storyNamed } from '../../scenarios/story/builtIn/stories.ts';
 import { RECORDED_BYTES_MAX } from '../../scenarios/story/inputs/liveInput.ts';
-import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
 import { STORY_BYTES_MAX, tooLarge } from '../../scenarios/story/syntax/storyFile.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import {
@@ -41,7 +40,7 @@ import { type InputFile, openFile, readWith, wrongKind } from '../files/inputFil
 import type { Naming } from '../../scenarios/story/sites/withIds.ts';
 import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
 import type { Place } from '../files/files.ts';
-import { changed } from '../../scenarios/run/migration/changes.ts';
+import { changed, storyOfLink } from '../../scenarios/run/migration/changes.ts';
 import { ageOf, changesIn } from '../../scenarios/story/link/changesIn.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { casesOf } from '../../scenarios/run/written/cases.ts';
@@ -50,7 +49,7 @@ import { StoryFiles } from '../../apps/diagnose/configuration/stepFiles.ts';
 import { replayCapsule } from '../../search/capsule/replay.ts';
 import type { Fields } from '../../scenarios/story/parts.ts';
 import { asText } from '../../scenarios/story/syntax/decode.ts';
-import { asStored, migrated } from '../../scenarios/run/migration/migrate.ts';
+import { asStored } from '../../scenarios/run/migration/migrate.ts';
 
 export type Input =
   | (InputFile & {
@@ -105,7 +104,8 @@ export function openInput(word: string, takes: FileKinds, io: Pick<Io, 'director
 /** A link that holds a whole story stands for its file, with the changes that the page would make. */
 function linkedStory(link: InputFile): InputFile {
   const params = new URLSearchParams(link.shown.slice(link.shown.indexOf('#') + 1));
-  const story = changed(migrated(storyFromLink(params.get('file') ?? '')), changesIn(params), ageOf(params));
+  const [changes, age] = [changesIn(params), ageOf(params)];
+  const story = changed(storyOfLink(params.get('file') ?? '', changes, age), changes, age);
   // Without `until`, a command would run it for longer than the page does.
   const text = JSON.stringify({ ...asStored(story), until: duration(resolveScenario(story).run.untilUs) });
   return { ...link, kind: 'story', chunks: () => [Buffer.from(text)] };

@@ -14,6 +14,7 @@ import { scenarioShape } from '../../scenarios/story/shape/scenarioShape.ts';
 import { integer, record, text } from '../../scenarios/story/shape/shape.ts';
 import { type RunEnd, RECORDED_VERSION } from '../../scenarios/story/inputs/liveInput.ts';
 import { withCurrentNames } from '../../scenarios/story/oldNames.ts';
+import { withEarlierDefaults } from '../../scenarios/run/migration/earlierDefaults.ts';
 import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 interface RecordedHeader {
@@ -67,7 +68,12 @@ export function readRecorded(content: string, part?: number): RecordedPart {
   });
   const untilUs = Math.max(1, (end as RunEnd | null)?.t ?? recorded.at(-1)?.t ?? 1);
   const { recording, zablab, build, startedAt } = header;
-  const story = { ...header.story, recording, recorded, until: `${untilUs}us` };
+  const story = {
+    ...withEarlierDefaults(header.story, { zablab }),
+    recording,
+    recorded,
+    until: `${untilUs}us`,
+  };
   requireResolvable(story, (index) => ({ text: own[index] ?? '', line: first + 2 + index }));
   const about = { zablab, ...(build !== undefined && { build }), startedAt };
   return { ...about, story: migrated(story), part: wanted, parts, end };

@@ -3,6 +3,7 @@ import { AssertionError } from '../../sim/index.ts';
 import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { BUILD, buildName, VERSION } from './version.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
+import { withEarlierDefaults } from './migration/earlierDefaults.ts';
 import { migrated } from './migration/migrate.ts';
 import { resolveScenario } from '../story/resolve/resolve.ts';
 import { checkScenario } from '../story/shape/checkScenario.ts';
@@ -38,7 +39,9 @@ export const readTraceStory = (beginning: string): Traced =>
     const origin = Object.fromEntries(Object.entries(header).filter(([key]) => Object.hasOwn(fields, key)));
     checkShape(originShape, origin, []);
     const { version, build, digest, events } = origin as unknown as Origin;
-    const story = migrated(checkScenario(header['scenario']));
+    const story = migrated(
+      withEarlierDefaults(checkScenario(header['scenario']), { zablab: version, run: header['run'] }),
+    );
     const found = build === BUILD ? digest : digestAfter(events, story);
     if (found === digest) return { story, warnings: [] };
     const params = { by: buildName(version, build), known: buildName(VERSION, BUILD), digest, found };

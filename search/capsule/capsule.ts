@@ -5,7 +5,7 @@
  */
 import { type Anchor, type Fault, HASH_BLOCK_EVENTS, type PlanStep } from '../../sim/index.ts';
 import { decisionText } from '../../scenarios/story/syntax/decisionText.ts';
-import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
+import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type {
   Expectation,
@@ -101,7 +101,7 @@ function capsuleOfRun(story: Scenario, description: RunDescription, run: ZabRun,
     digest: run.world.digest(),
     events: run.world.eventCount,
     seed: description.seed,
-    story: { ...story, bugs: bugModeOf(story) },
+    story: withReleaseAndBugs(story),
     run: description,
     leaves: run.world.digestBlocks().toJSON(),
     faults: faultsOf(description.steps, run),

@@ -24,6 +24,7 @@ import type { Mistake } from '../../scenarios/text/mistakes/mistakes.ts';
 import { CAPSULE_VERSION, castOfRun, type Checked, type RecordedDecision } from './capsule.ts';
 import { withCurrentNames } from '../../scenarios/story/oldNames.ts';
 import { readLine } from './lines.ts';
+import { withEarlierDefaults } from '../../scenarios/run/migration/earlierDefaults.ts';
 import { migrated } from '../../scenarios/run/migration/migrate.ts';
 import { originOf } from '../../scenarios/story/origin.ts';
 import { changed } from '../../scenarios/story/parts.ts';
@@ -101,7 +102,7 @@ export function checkCapsule(value: unknown, mayLack: readonly string[] = []): C
   for (const [key, shape] of Object.entries(shapes))
     if (Object.hasOwn(document, key))
       checkShape(key === 'failure' && isOwn(document[key]) ? ownFailure : shape, document[key], [key]);
-  const { story, resolved, hasOtherSteps } = checkStory(document['story']);
+  const { story, resolved, hasOtherSteps } = checkStory(document);
   const leaves = document['leaves'] as readonly string[] | undefined;
   checkDigest(document['digest'] as string, ['digest']);
   leaves?.forEach((leaf, index) => checkDigest(leaf, ['leaves', index]));
@@ -161,12 +162,11 @@ function checkVersion(value: unknown): Keyed {
   return document;
 }
 
-function checkStory(value: unknown) {
+function checkStory({ story: value, zablab, run }: Keyed) {
   try {
     checkPlain(value, []);
-    // Before a story could say so, these bugs were fixed in all of them.
-    const checked = checkScenario(value);
-    const story = migrated({ ...checked, bugs: checked.bugs ?? 'fixed' }, 'failure');
+    const checked = withEarlierDefaults(checkScenario(value), { zablab, run, usualBugs: 'fixed' });
+    const story = migrated(checked, 'failure');
     return { story, resolved: resolveScenario(story).run, hasOtherSteps: story.steps !== checked.steps };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;

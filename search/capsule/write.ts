@@ -1,5 +1,5 @@
 /** A capsule as a readable file: one line for each decision and each fault, keys always in the same order. */
-import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
 import { type Capsule, castOfRun } from './capsule.ts';
 import { lineOf } from './lines.ts';
 
@@ -34,7 +34,7 @@ export function documentOf(capsule: Capsule): Readonly<Record<string, unknown>> 
     digest,
     events,
     seed,
-    story: storyOf(story),
+    story: withReleaseAndBugs(story),
     ...(capsule.kept !== undefined && { kept: capsule.kept }),
     run,
     leaves,
@@ -48,12 +48,6 @@ export function documentOf(capsule: Capsule): Readonly<Record<string, unknown>> 
     })),
     decisions: decisions.map((decision) => lineOf(decision, cast)),
   };
-}
-
-/** A capsule without `bugs` has them fixed, so that files written before there was a choice stay as they are. */
-function storyOf(story: Scenario): Scenario {
-  const { bugs, ...others } = story;
-  return bugs === 'fixed' ? others : story;
 }
 
 /** JSON, on one line if it is short enough. Entries of a list have a line each. */

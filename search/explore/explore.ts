@@ -26,6 +26,14 @@ import type { ZabBranch } from './hashes.ts';
 import type { Cast } from './moves.ts';
 import { type SentTimes, timePath } from './replayPath.ts';
 import { Search, type SearchOptions } from './search.ts';
+import { withEnsemble } from '../../scenarios/story/parts.ts';
+import {
+  type ReleaseAndBugs,
+  releaseAndBugsOf,
+  withReleaseAndBugs,
+} from '../../scenarios/story/resolve/releaseAndBugs.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { unlessThrown } from '../../sim/data/thrown.ts';
 import { migrated } from '../../scenarios/run/migration/migrate.ts';
 
 /** `syncLimit` × `tickTime` with ZooKeeper's defaults. */
@@ -93,11 +101,21 @@ export class Exploration {
 
   /** @returns The same for the same search in one build. Another build may resolve the same story otherwise. */
   get identity(): string {
-    return digestOf({
-      run: this.resolved.run,
-      budget: this.budget,
-      withinUs: this.withinUs,
-    });
+    return this.identityOf(this.resolved);
+  }
+
+  get releaseAndBugs(): ReleaseAndBugs {
+    return releaseAndBugsOf(this.story);
+  }
+
+  /** @returns The identity of the same search in another ZooKeeper; null if that release does not take the story. */
+  identityWith(other: ReleaseAndBugs): string | null {
+    const story = withReleaseAndBugs(withEnsemble(this.story, { bugs: undefined }), other);
+    return unlessThrown(ScenarioError, () => this.identityOf(resolveScenario(story)));
+  }
+
+  private identityOf({ run }: ResolvedScenario): string {
+    return digestOf({ run, budget: this.budget, withinUs: this.withinUs });
   }
 
   /** The properties that the search checks. Cases are those of its steps; what the story did before does not count. */

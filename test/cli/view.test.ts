@@ -6,6 +6,7 @@ import { request } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { contextOf } from '../../cli/terminal/context.ts';
 import { InputError } from '../../cli/terminal/errors.ts';
 import { runAndView } from '../../cli/entries/runAndView.ts';
@@ -99,7 +100,7 @@ describe.concurrent('the built command', () => {
   it('serves the page and its assets, and exits with 0 after Ctrl-C', async ({ expect }) => {
     const { link, child } = await serving('one-write', '--seed', '2');
     try {
-      expect(link.hash).toBe('#story=one-write&seed=2');
+      expect(link.hash).toBe(`#story=one-write&seed=2&default=${DEFAULT_RELEASE}`);
       const index = await fetch(link);
       expect(index.status).toBe(200);
       expect(index.headers.get('content-type')).toBe('text/html;charset=utf-8');
@@ -192,7 +193,7 @@ it('--port takes precedence over ZABLAB_PAGE', async () => {
   const host = { folder: builtPage(), openBrowser: () => Promise.reject(new Error('not asked')) };
   expect(await view(['fresh-five'], { set: [], do: [], port }, contextOf(io, 'zh-CN'), host)).toBe(0);
   expect(written.out).toBe(
-    `http://127.0.0.1:${port}/#story=fresh-five\n请在浏览器中打开此地址。按 Ctrl-C 停止。\n`,
+    `http://127.0.0.1:${port}/#story=fresh-five&default=${DEFAULT_RELEASE}\n请在浏览器中打开此地址。按 Ctrl-C 停止。\n`,
   );
 });
 

@@ -7,6 +7,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Io } from '../../cli/terminal/io.ts';
 import { readCapsule, readStory, resolveScenario } from '../../api/index.ts';
 import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
+import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
+import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { capsuleFromLink } from '../../search/capsule/link.ts';
 import { folderWith, repository, smallStory, zablab } from './terminal.ts';
 import { withoutAdvice } from './advice.ts';
@@ -24,6 +26,7 @@ const folder = folderWith({
 afterAll(() => folder.remove());
 
 const page = 'https://example.org/zablab/';
+const today = { default: DEFAULT_RELEASE };
 
 /** The part after `#` of the link that `zablab view …` prints. */
 async function shown(...typed: readonly string[]): Promise<Readonly<Record<string, string>>> {
@@ -37,10 +40,10 @@ async function shown(...typed: readonly string[]): Promise<Readonly<Record<strin
 
 describe('the link', () => {
   it('contains the name of a built-in story', async () => {
-    expect(await shown()).toEqual({ story: 'fresh-five', view: 'start' });
-    expect(await shown('one-write')).toEqual({ story: 'one-write' });
+    expect(await shown()).toEqual({ story: 'fresh-five', ...today, view: 'start' });
+    expect(await shown('one-write')).toEqual({ story: 'one-write', ...today });
     const { out } = await zablab(['view', 'fresh-five', '--set', 'start.4=0.5s', '--page', page]);
-    expect(out).toBe(`${page}#story=fresh-five&start.4=0.5s\n`);
+    expect(out).toBe(`${page}#story=fresh-five&start.4=0.5s&default=${DEFAULT_RELEASE}\n`);
   });
 
   it('contains the settings, with the last value of repeated ones', async () => {
@@ -56,7 +59,7 @@ describe('the link', () => {
         '--set',
         'tickTime=400',
       ),
-    ).toEqual({ story: 'fresh-five', seed: 'a b&c', tickTime: '400', latency: '1ms..20ms' });
+    ).toEqual({ story: 'fresh-five', seed: 'a b&c', tickTime: '400', latency: '1ms..20ms', ...today });
   });
 
   it('contains the interventions, in order', async () => {
@@ -68,19 +71,27 @@ describe('the link', () => {
       ['do', '6s kill leader'],
       ['do', '6s/2 restart 3'],
       ['format', '3'],
+      ['default', DEFAULT_RELEASE],
     ]);
   });
 
   it('contains the language if --lang was given', async () => {
-    expect(await shown('--lang', 'ZH-cn')).toEqual({ story: 'fresh-five', view: 'start', lang: 'zh-CN' });
+    expect(await shown('--lang', 'ZH-cn')).toEqual({
+      story: 'fresh-five',
+      ...today,
+      view: 'start',
+      lang: 'zh-CN',
+    });
     const { out } = await zablab(['--lang', 'en', 'view', '--page', page]);
-    expect(out).toBe(`${page}#story=fresh-five&view=start&lang=en\n`);
+    expect(out).toBe(`${page}#story=fresh-five&default=${DEFAULT_RELEASE}&view=start&lang=en\n`);
   });
 
   it("contains the text of a story file, with the file's name if the story has none", async () => {
     const { file = '', ...rest } = await shown('my-story.yaml', '--seed', '7');
     expect(rest).toEqual({ seed: '7' });
-    expect(storyFromLink(file)).toEqual({ ...readStory(smallStory).scenario, name: 'my-story' });
+    expect(storyFromLink(file)).toEqual(
+      withReleaseAndBugs({ ...readStory(smallStory).scenario, name: 'my-story' }),
+    );
     expect(storyFromLink((await shown('named.json'))['file'] ?? '').name).toBe('its-own');
     // "Mine (2)" is not a valid name of a story.
     expect(storyFromLink((await shown('Mine (2).yaml'))['file'] ?? '').name).toBeUndefined();
@@ -96,7 +107,12 @@ describe('the link', () => {
     const { file = '', ...changes } = await shown('good.zsim', '--set', 'seed=other');
     expect(changes).toEqual({ seed: 'other' });
     expect(resolveScenario(storyFromLink(file)).run).toEqual(resolveScenario(capsule.story).run);
-    expect(Object.keys(await shown('good.zsim', '--do', '1s kill 1'))).toEqual(['file', 'do', 'format']);
+    expect(Object.keys(await shown('good.zsim', '--do', '1s kill 1'))).toEqual([
+      'file',
+      'do',
+      'format',
+      'default',
+    ]);
   });
 
   it('leads to --page or ZABLAB_PAGE, without the parameters of that address', async () => {
@@ -104,11 +120,11 @@ describe('the link', () => {
     const fromEnvironment = await zablab(['view'], { env });
     expect(fromEnvironment).toEqual({
       code: 0,
-      out: 'http://a.example/page/index.html?x=1#story=fresh-five&view=start\n',
+      out: `http://a.example/page/index.html?x=1#story=fresh-five&default=${DEFAULT_RELEASE}&view=start\n`,
       err: '',
     });
     expect((await zablab(['view', '--page', page], { env })).out).toBe(
-      `${page}#story=fresh-five&view=start\n`,
+      `${page}#story=fresh-five&default=${DEFAULT_RELEASE}&view=start\n`,
     );
   });
 });

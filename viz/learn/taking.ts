@@ -13,9 +13,11 @@ export const requestOf = ({ story, settings = {}, interventions = [] }: Part): R
   interventions,
 });
 
-/** Whether the run is the one that the lesson is about, without changes. */
-export const isRunOf = ({ part }: Place, request: RunRequest): boolean =>
-  isGuess(part.name) || isSameRun(requestOf(part), request);
+/** Whether the run is the one that the lesson is about, without changes. An older link has it with another release. */
+export function isRunOf({ part }: Place, request: RunRequest): boolean {
+  const { defaultRelease: _release, ...source } = request.source;
+  return isGuess(part.name) || isSameRun(requestOf(part), { ...request, source });
+}
 
 /** Shows the place, whatever was shown before. */
 export function take({ act, preset }: Lab, place: Place, entry: 'push' | 'replace' = 'push'): void {

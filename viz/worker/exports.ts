@@ -1,5 +1,6 @@
 /** What can be taken home: the story of a run as a file, and its trace. */
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
 import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
 import type { RunRequest, TraceExport } from '../trace/protocol.ts';
@@ -56,7 +57,7 @@ export function traceFile(
     endedAtMs: summary.endedAtUs / 1_000,
     trace: TRACE_VERSION,
     build: BUILD,
-    scenario: storyOfRequest(request),
+    scenario: withReleaseAndBugs(storyOfRequest(request)),
     run: scenario.run,
   };
   return {

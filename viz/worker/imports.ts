@@ -1,10 +1,10 @@
 /** Opened stories and failures that are too large for a link. They are kept under a number until the page is closed. */
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
+import type { LinkAge, RunChanges } from '../../scenarios/story/link/changesIn.ts';
 import type { Capsule } from '../../search/capsule/capsule.ts';
 import { capsuleFromLink } from '../../search/capsule/link.ts';
 import { memoryLink } from '../trace/memoryLink.ts';
-import { migrated } from '../../scenarios/run/migration/migrate.ts';
+import { storyOfLink, usualBugsWith } from '../../scenarios/run/migration/changes.ts';
 
 /** A failure is replayed at one go, some times over: a longer one would keep everything else waiting. Those that are found are a hundred times shorter. */
 export const REPLAY_EVENTS_MAX = 200_000;
@@ -29,9 +29,11 @@ export function rememberCapsule(capsule: Capsule): string {
 }
 
 /** @throws ScenarioError where this is not such a link. */
-export function storyInLink(link: string): Scenario {
-  const story = stories.get(link) ?? migrated(storyFromLink(link));
-  stories.set(link, story);
+export function storyInLink(link: string, changes: RunChanges, age: LinkAge): Scenario {
+  // The changes of an older link decide the bugs of its story.
+  const key = age.defaultRelease === null ? `${link} ${usualBugsWith(changes) ?? ''}` : link;
+  const story = stories.get(key) ?? storyOfLink(link, changes, age);
+  stories.set(key, story);
   return story;
 }
 

@@ -64,7 +64,8 @@ async function replyTo({ kind, asked }: AnyQuery): Promise<Reply<Query>> {
 /** Runs the story that the page opens with by the least code; for anything else, more is loaded. */
 async function loadRun(request: RunRequest): Promise<Generator<Progress, ExecutedRun>> {
   const { source, seed, settings, interventions } = request;
-  const isAsWritten = seed === null && Object.keys(settings).length === 0 && interventions.length === 0;
+  const isChanged = seed !== null || Object.keys(settings).length > 0 || interventions.length > 0;
+  const isAsWritten = !isChanged && source.defaultRelease === undefined;
   const { scenario, verdicts, met } = firstRun;
   const judge: Judges['judge'] = (_expectation, _world, { judgements }) => met[judgements.length] === true;
   if (source.kind === 'story' && source.name === scenario.name && isAsWritten)

@@ -20,7 +20,9 @@ import { shellWords } from '../../terminal/oneLine.ts';
 import { warnOfReleases } from '../../stories/warnings.ts';
 import { prepareRun, type PreparedRun, prepareStory } from '../../stories/prepareRun.ts';
 import { isKnownInput, openInput, storyIn } from '../../stories/storySource.ts';
+import { storedChanges } from '../../stories/storedChanges.ts';
 import { diffMessage } from './texts.ts';
+import { saysReleaseAndBugs, withEarlierDefaults } from '../../../scenarios/run/migration/earlierDefaults.ts';
 import { migrated } from '../../../scenarios/run/migration/migrate.ts';
 import { BUILD, buildName } from '../../../scenarios/run/version.ts';
 import { unlessThrown } from '../../../sim/data/thrown.ts';
@@ -32,6 +34,8 @@ interface About {
   readonly events: number;
   /** The trace file it was read from, as typed. */
   readonly path: string | null;
+  /** It is a trace that does not say its release and its bugs. */
+  readonly hasEarlierDefaults?: boolean;
 }
 
 export interface ExecutedRun extends About {
@@ -53,18 +57,27 @@ const SEED_CHARACTERS_MAX = 64;
 
 export type ComparedRun = ExecutedRun | RecordedRun;
 
-/** @throws An input error if the story, the file or a change is wrong. */
-export function comparedRun(word: string, changes: Changes, context: Context): ComparedRun {
+/**
+ * @param other - The run that it is compared with. A story gets the defaults of an older trace, or the two would differ in their release.
+ * @throws An input error if the story, the file or a change is wrong.
+ */
+export function comparedRun(
+  word: string,
+  typed: Changes,
+  context: Context,
+  other?: ComparedRun,
+): ComparedRun {
   const { story, seed } = splitSeed(word, context);
   if (seed !== null && (seed.length < 1 || seed.length > SEED_CHARACTERS_MAX))
     throw new InputError(diffMessage('wrong.seed', { word, found: seed.length }));
   const input = openInput(story, diffCommand.argument.takes, context.io);
-  const all = { seed: seed ?? undefined, ...changes };
   if (input.kind === 'trace') {
-    refuseChanges(all, story);
+    refuseChanges({ seed: seed ?? undefined, ...typed }, story);
     return recordedRun(input);
   }
-  const prepared = prepareRun(storyIn(input), all);
+  const found = storyIn(input);
+  const changes = other?.hasEarlierDefaults === true ? storedChanges(found, typed, null) : typed;
+  const prepared = prepareRun(found, { seed: seed ?? undefined, ...changes });
   warnOfReleases([prepared.scenario], story, context);
   const side = executed(prepared, null);
   // The seed is printed anyway.
@@ -107,16 +120,17 @@ function recordedRun(file: InputFile): ComparedRun {
   const { version, build, story, seed, digest, events } = header;
   const own = buildName(ownVersion(), BUILD);
   const again = executeAgain(header, shown);
+  const hasEarlierDefaults = !saysReleaseAndBugs(header.scenario);
   // A digest begins with the resolved story, which another build may spell otherwise.
   if (again !== null && (again.digest === digest || build !== BUILD) && hasTheseRows(file, again))
-    return again;
+    return { ...again, hasEarlierDefaults };
   const rows: TraceRow[] = [];
   readTrace(file, (row) => rows.push(row));
   const why: CliMessage =
     build === BUILD
       ? diffMessage('diff.notAsWritten', { path: shown, isStory: again !== null })
       : diffMessage('diff.otherVersion', { path: shown, version: buildName(version, build), own });
-  return { kind: 'read', story, seed, digest, events, path: shown, rows, why };
+  return { kind: 'read', story, seed, digest, events, path: shown, rows, why, hasEarlierDefaults };
 }
 
 function hasTheseRows(file: InputFile, side: ExecutedRun): boolean {
@@ -131,7 +145,9 @@ function hasTheseRows(file: InputFile, side: ExecutedRun): boolean {
 
 /** @returns Null if the header does not contain a valid story, because the file was changed. */
 function executeAgain(header: FoundHeader, shown: string): ExecutedRun | null {
-  return unlessThrown(ScenarioError, () =>
-    executed(prepareStory(migrated(checkScenario(header.scenario)), { fallbackName: header.story }), shown),
-  );
+  return unlessThrown(ScenarioError, () => {
+    const { scenario, version: zablab, run } = header;
+    const story = migrated(withEarlierDefaults(checkScenario(scenario), { zablab, run }));
+    return executed(prepareStory(story, { fallbackName: header.story }), shown);
+  });
 }

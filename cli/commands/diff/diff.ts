@@ -28,7 +28,9 @@ export function diff([wordA, wordB]: Words, options: DiffOptions, context: Conte
   if (wordB === undefined && wordsOf(options).length === 0)
     throw new InputError(diffCommand.argument.missing);
   const { stdout } = forLines(context, options).io;
-  const [a, b] = [comparedRun(wordA, {}, context), comparedRun(wordB ?? wordA, options, context)];
+  const first = comparedRun(wordA, {}, context);
+  const b = comparedRun(wordB ?? wordA, options, context, first);
+  const a = b.hasEarlierDefaults === true && first.path === null ? comparedRun(wordA, {}, context, b) : first;
   const end = (result: { readonly equal: boolean; readonly difference: object | null }): number => {
     const runs = [a, b].map(({ story, seed, digest, events, path }) => ({
       story,

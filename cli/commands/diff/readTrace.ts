@@ -11,7 +11,10 @@ import { ifPossible } from '../../../sim/data/thrown.ts';
 import { streamDecoder } from '../../../scenarios/story/syntax/decode.ts';
 
 /** The header as found. Its story has not been checked yet. */
-export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & { readonly scenario: unknown };
+export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & {
+  readonly scenario: unknown;
+  readonly run?: unknown;
+};
 
 /** `none`: the last line, without a newline. `not text`: invalid bytes, or too long. */
 interface Line {

@@ -16,6 +16,7 @@ import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
+import { wordsOf } from '../../files/changes.ts';
 import { withChanges } from '../../stories/prepareRun.ts';
 import { openInput, storyIn } from '../../stories/storySource.ts';
 import { exploredLines, type Explored } from './exploreOutput.ts';
@@ -45,9 +46,9 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   const bound = boundOf(options.bound ?? DEFAULT_BOUND);
   const { states: statesMax = STATES } = valuesOf(exploreCommand.options, options);
   const found = storyIn(openInput(word, exploreCommand.argument.takes, io));
-  const { scenario: story, fallbackName } = withChanges(found, options);
   const folder = new FailureFolder(options.out, io);
   const saved = options.save === undefined ? null : new SearchFile(options.save, io);
+  const { scenario: story, fallbackName } = withChanges(found, saved?.completed(found, options) ?? options);
   await tuneEngine('exploration');
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
   const begun = depthFirst(story, bound, withinOf(options.within), saved);
@@ -72,6 +73,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   warnOfReleases([story], word, context);
   const searched: Omit<Explored, 'account'> = {
     story: name,
+    resolved: resolveScenario(story),
     bound,
     states: search.states.size,
     steps: search.transitions,
@@ -89,7 +91,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   const isCutOff = story.until !== found.scenario.until;
   const account = exploredAccount(story, searched, {
     isCutOff,
-    isAdapted: found.kind === 'builtIn' && story !== found.scenario,
+    isAdapted: found.kind === 'builtIn' && wordsOf(options).length > 0,
   });
   const explored = { ...searched, account };
   if (options.json === true)

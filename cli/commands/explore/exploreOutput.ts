@@ -9,6 +9,7 @@ import {
 } from '../../../scenarios/run/account/account.ts';
 import type { CountedVerdict } from '../../../scenarios/run/propertyResults.ts';
 import type { KnownBug } from '../../../scenarios/run/runResult.ts';
+import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import { type Bound, boundNames } from '../../../search/explore/bound.ts';
 import type { Found } from '../../../search/explore/search.ts';
@@ -16,7 +17,7 @@ import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { commandLines } from '../../output/report/text.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { knownBugLines } from '../../output/releaseText.ts';
+import { knownBugLines, releaseText, withFixesText } from '../../output/releaseText.ts';
 import { heldTexts } from '../../output/verdicts.ts';
 import { table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
@@ -25,6 +26,7 @@ import { exploreMessage } from './texts.ts';
 
 export interface Explored {
   readonly story: string;
+  readonly resolved: ResolvedScenario;
   readonly bound: Bound;
   readonly states: number;
   readonly steps: number;
@@ -62,9 +64,11 @@ export function exploredLines(
   const paint = context.paint(context.io.stdout);
   const limits = boundNames.filter((name) => bound[name] > 0).map((name) => `${name}=${bound[name]}`);
   if (explored.withinUs !== null) limits.push(`within=${duration(explored.withinUs)}`);
+  const { run, standIns } = explored.resolved;
+  const release = withFixesText(releaseText(run.ensemble.release, standIns, context), run.ensemble, context);
   const heading = context.text(exploreMessage('explore.heading', { story: oneLine(story), limits }));
   const size = context.text(exploreMessage('explore.size', { states, steps, depth }));
-  const lines = [paint.bold(heading), size];
+  const lines = [paint.bold(`${heading} · ZooKeeper ${release}`), size];
   const servers = explored.interchangeable;
   if (servers.length > 0) lines.push(context.text(exploreMessage('explore.symmetry', { servers })));
   if (found === null) {

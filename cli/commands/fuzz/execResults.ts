@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Language } from '../../../scenarios/text/language.ts';
+import { releaseAndBugsOf } from '../../../scenarios/story/resolve/releaseAndBugs.ts';
 import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import type { Judged } from '../../output/report/record.ts';
@@ -42,7 +43,14 @@ export class ExecResults {
     if (isUsed) this.file.write('\n');
     const about = { results: RESULTS_VERSION, zablab: ownVersion(), build: BUILD };
     const plan = { from: 0, runs: null, shard: { index: 1, count: 1 } };
-    this.add({ type: 'campaign', campaign: this.campaign, ...about, options: setting.words, plan });
+    this.add({
+      type: 'campaign',
+      campaign: this.campaign,
+      ...about,
+      options: setting.words,
+      ...releaseAndBugsOf(setting.story),
+      plan,
+    });
   }
 
   /** One chunk has the runs that the search counts. If it has ended before any of them, it has those without faults. */

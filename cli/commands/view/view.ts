@@ -140,7 +140,7 @@ async function viewParameters(
   context: Context,
 ): Promise<PageParameters> {
   const story = await shownFor(words.length === 0 ? [DEFAULT_STORY] : words, options, context);
-  const isPlain = words.length === 0 && story.length === 1;
+  const isPlain = words.length === 0 && story.every(([key]) => key === 'story' || key === 'default');
   if (options.article === true && !isPlain) throw new InputError(viewMessage('wrong.article'));
   const first: PageParameters =
     options.article === true ? [['lesson', 'quorum']] : [...story, ['view', 'start']];

@@ -12,6 +12,7 @@ import {
   RECORDED_BYTES_MAX,
   RECORDED_VERSION,
 } from '../../../scenarios/story/inputs/liveInput.ts';
+import { withReleaseAndBugs } from '../../../scenarios/story/resolve/releaseAndBugs.ts';
 import { BEGINS_MS } from '../../../clients/host/host.ts';
 import type { RecordedRun } from '../../../search/programs/runRecorder.ts';
 import { BUILD, VERSION } from '../../../scenarios/run/version.ts';
@@ -29,7 +30,7 @@ const firstLine = (story: Scenario, startedAtMs: number): object => ({
   zablab: VERSION,
   build: BUILD,
   startedAt: new Date(startedAtMs).toISOString(),
-  story,
+  story: withReleaseAndBugs(story),
 });
 
 /** @returns The file for a run of a program that has ended. */

@@ -17,7 +17,9 @@ export function applyChanges(
   interventions: readonly string[],
   prepare = (story: Scenario): Scenario => story,
 ): Scenario {
-  const isMadeUp = isPlainStory(scenario) && (interventions.length > 0 || names(settings, 'servers'));
+  // A copy of the plain story in a trace, recording or link names its release, and keeps its bugs.
+  const isBuiltIn = isPlainStory(scenario) && scenario.ensemble.release === undefined;
+  const isMadeUp = isBuiltIn && (interventions.length > 0 || names(settings, 'servers'));
   const given = isMadeUp ? asShipped(scenario) : scenario;
   const set = prepare(settings.length === 0 ? asScenario(given) : applySettings(given, settings));
   const changed = isPlainStory(scenario) ? withoutOwnStarts(set, interventions) : set;

@@ -6,6 +6,7 @@ import { anyStory } from '../../../api/fastCheck.ts';
 import { resolveScenario, type Scenario, ScenarioError, tellError } from '../../../api/index.ts';
 import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { storyFromLink, storyToLink } from '../../../scenarios/story/link/storyLink.ts';
+import { withReleaseAndBugs } from '../../../scenarios/story/resolve/releaseAndBugs.ts';
 import { everyFault } from '../../scenarios/everyFault.ts';
 import { everyKey } from '../../scenarios/everyKey.ts';
 
@@ -31,20 +32,20 @@ function expectOneLine(link: string): void {
 }
 
 describe('a story in a link', () => {
-  it('comes out as it was written, and resolves to the same', () => {
+  it('comes out as it was written, with its release and its bugs, and resolves to the same', () => {
     for (const story of builtIn) {
       const link = storyToLink(story);
       expect(link, story.name).toMatch(/^[\w-]+$/u);
       const again = storyFromLink(link);
-      expect(again, story.name).toEqual(JSON.parse(JSON.stringify(story)));
-      expect(resolveScenario(again), story.name).toEqual(resolveScenario(story));
+      expect(again, story.name).toEqual(JSON.parse(JSON.stringify(withReleaseAndBugs(story))));
+      expect(resolveScenario(again).run, story.name).toEqual(resolveScenario(story).run);
     }
   });
 
   it('so does any story', async () => {
     await fc.assert(
       fc.property(anyStory(), (story) => {
-        expect(resolveScenario(storyFromLink(storyToLink(story)))).toEqual(resolveScenario(story));
+        expect(resolveScenario(storyFromLink(storyToLink(story))).run).toEqual(resolveScenario(story).run);
       }),
       { numRuns: 30 },
     );
@@ -55,8 +56,8 @@ describe('a story in a link', () => {
   });
 
   it('may be copied with spaces around it', () => {
-    const [story] = stories;
-    expect(storyFromLink(` ${storyToLink(story as Scenario)}\n`)).toEqual(JSON.parse(JSON.stringify(story)));
+    const link = storyToLink(stories[0] as Scenario);
+    expect(storyFromLink(` ${link}\n`)).toEqual(storyFromLink(link));
   });
 
   it('is refused where it would be too long to be read again', () => {

@@ -1,4 +1,5 @@
 /** The article in each language, and the addresses of its figures. */
+import { withDefault } from '../../../scenarios/story/link/changesIn.ts';
 import type { Language } from '../../../scenarios/text/language.ts';
 import { translated } from '../../../scenarios/text/translated.ts';
 import { frame, type Section, sections } from './sections.ts';
@@ -18,7 +19,7 @@ export function sectionNamed(lesson: string | null, language: Language): Section
 }
 
 export const addressOf = (figure: string, more: Readonly<Record<string, string>>): string =>
-  `#${new URLSearchParams(figure).toString()}&${new URLSearchParams(more).toString()}`;
+  `#${new URLSearchParams([...withDefault(new URLSearchParams(figure)), ...Object.entries(more)]).toString()}`;
 
 /** @returns For each paragraph its parts; those with an odd index are words that it defines. */
 export const paragraphsOf = (text: string): readonly (readonly string[])[] =>

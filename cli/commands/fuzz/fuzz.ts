@@ -18,7 +18,7 @@ import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../
 import { FailureFolder } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
 import { besidesLines, notFoundLines, unrecoveredLines } from '../../search/findOutput.ts';
-import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
+import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { briefLines, headingLines, summaryLines, willReport } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
@@ -49,7 +49,7 @@ import { BUILD } from '../../../scenarios/run/version.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
 import { casesIn, type FoundStory, isOfStory, openInput } from '../../stories/storySource.ts';
-import { fileSetting } from '../../search/fileSetting.ts';
+import { continuedSetting } from './continuedSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
@@ -77,7 +77,7 @@ function storyForSteps(typed: FuzzCommand): string | undefined {
 async function prepare(word: string | undefined, typed: FuzzCommand, context: Context) {
   const { io, language } = context;
   const input = word === undefined ? null : openInput(word, fuzzCommand.argument.takes, io);
-  const setting = input === null ? fuzzSetting(typed) : await fileSetting(input, typed, io);
+  const setting = await continuedSetting(input, typed, io);
   // The command that repeats a failure must work without workers.
   const queue = setting.isChosen === true ? null : redisAddress(typed.queue, io.env);
   const subject = await subjectOf(setting.options);

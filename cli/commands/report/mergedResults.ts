@@ -14,6 +14,7 @@ import {
   placeKey,
   type ResultLine,
 } from '../../search/resultLines.ts';
+import { withRepeatingOptions } from '../../search/storedSearch.ts';
 import { ChunkTimes, type Point } from './chunkTimes.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
 import { fewestRepeats, RunRanges, sizeOf, type Span } from './runRanges.ts';
@@ -84,6 +85,8 @@ export interface MergedResults extends Counts {
 
 interface Campaign {
   readonly lines: CampaignLine[];
+  /** Of its first failure. */
+  link?: string | null;
   readonly chunks: Span[];
   readonly done: RunRanges;
   readonly places: Map<string, Place>;
@@ -119,6 +122,8 @@ export class ResultsMerger {
     else if (line.type === 'campaign') this.campaignOf(line).lines.push(line);
     else if (line.type === 'chunk') this.addChunk(line);
     else {
+      const campaign = this.campaigns.get(line.campaign);
+      if (campaign !== undefined) campaign.link ??= line.link;
       const known = this.shortest.get(line.property) ?? line;
       const order = line.steps.length - known.steps.length || line.run - known.run;
       if (order === 0 ? line.capsule >= known.capsule : order < 0) this.shortest.set(line.property, line);
@@ -135,12 +140,11 @@ export class ResultsMerger {
 
   results(): MergedResults {
     this.campaigns.forEach(mergeWaiting);
-    const campaigns = [...this.campaigns].map(([name, one]) => ({
-      ...one,
-      name,
-      options: one.lines[0]?.options ?? [],
-      account: together(accountOfTally(one.tally), one.lines[0]?.objections ?? []),
-    }));
+    const campaigns = [...this.campaigns].map(([name, one]) => {
+      const lines = one.lines.map((line) => withRepeatingOptions(line, one.link ?? null));
+      const account = together(accountOfTally(one.tally), lines[0]?.objections ?? []);
+      return { ...one, lines, name, options: lines[0]?.options ?? [], account };
+    });
     const counts = campaigns.reduce((sum, { tally }) => mergeCounts(sum, tally), NO_COUNTS);
     const groups = campaigns
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))

@@ -9,6 +9,7 @@ import type { Context } from '../../terminal/context.ts';
 import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
 import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
+import { fileIn, withOptionsOf } from '../../search/storedSearch.ts';
 import { reportMessage } from './texts.ts';
 import { limitTexts } from '../../output/report/judgedRuns.ts';
 
@@ -57,10 +58,6 @@ function originOf(
   };
 }
 
-/** @returns The file that a campaign has searched; null: it has searched the model. */
-const fileIn = ([first]: readonly string[]): string | null =>
-  first === undefined || first.startsWith('--') ? null : first;
-
 /** The runs of a command are repeated by their faults, not by their numbers. */
 export const repeatOf = ({
   first,
@@ -68,7 +65,9 @@ export const repeatOf = ({
   failure,
 }: Pick<MergedResults['found'][number], 'first' | 'options' | 'failure'>): string =>
   options.includes('--exec')
-    ? (failure?.again ?? shellWords(['zablab', 'fuzz', ...options]))
+    ? failure === null
+      ? shellWords(['zablab', 'fuzz', ...options])
+      : withOptionsOf(options, failure.again)
     : shellWords(['zablab', 'fuzz', ...options, '--only', String(first)]);
 
 function failureOf(

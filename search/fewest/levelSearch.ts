@@ -4,7 +4,7 @@ import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
-import { diskVerbs, drawAddedAt, endingIn } from '../added/faults.ts';
+import { addedVerbs, diskVerbs, drawAddedAt, endingIn } from '../added/faults.ts';
 import type { Frame } from '../added/frame.ts';
 import { noteworthyIn } from '../guided/abstractStates.ts';
 import { Branch, type Point } from '../guided/branch.ts';
@@ -47,25 +47,45 @@ const TRY_EVENTS = 20;
 /** The last part of each level, in which faults of disks are tried. */
 export const SHARE_OF_DISKS = 0.4;
 
-const isOfDisk = ({ state, fault }: { readonly state: State; readonly fault: NextFault }): boolean =>
-  [...state.faults, fault].some(({ verb }) => diskVerbs.includes(verb));
+interface Try {
+  readonly state: State;
+  readonly fault: NextFault;
+  readonly rank: number;
+  /** The same for the same verb in states of the same shape. */
+  readonly kind: number;
+  /** This fault or an earlier one hits a disk. */
+  readonly isOfDisk: boolean;
+}
+
+const hitsDisk = ({ verb }: NextFault): boolean => diskVerbs.includes(verb);
+
+const disksLast = (tries: readonly Try[]): Try[] =>
+  tries.filter(({ isOfDisk }) => !isOfDisk).concat(tries.filter(({ isOfDisk }) => isOfDisk));
+
+/** A stable sort, which calls `rankOf` once for each item, in order. Tuned: 40,000 tries have only a few thousand ranks. */
+function byRank<Item>(items: readonly Item[], rankOf: (item: Item) => number): Item[] {
+  const groups = Map.groupBy(items, rankOf);
+  const sorted: Item[] = [];
+  for (const rank of Float64Array.from(groups.keys()).sort())
+    for (const item of groups.get(rank) ?? []) sorted.push(item);
+  return sorted;
+}
 
 /** @returns The items by their ranks. An item falls back by one rank each time that the number of better ones of its kind doubles. */
 function inTurns<Item extends { readonly rank: number }>(
   items: readonly Item[],
-  kindOf: (item: Item) => string,
+  kindOf: (item: Item) => string | number,
 ): Item[] {
-  const counts = new Map<string, number>();
-  return items
-    .toSorted((a, b) => a.rank - b.rank)
-    .map((item) => {
+  const counts = new Map<string | number, number>();
+  return byRank(
+    byRank(items, ({ rank }) => rank),
+    (item) => {
       const kind = kindOf(item);
       const better = counts.get(kind) ?? 0;
       counts.set(kind, better + 1);
-      return { item, rank: item.rank + 32 - Math.clz32(better) };
-    })
-    .sort((a, b) => a.rank - b.rank)
-    .map(({ item }) => item);
+      return item.rank + 32 - Math.clz32(better);
+    },
+  );
 }
 
 /** The same seed gives the same branches, in the same order. */
@@ -86,7 +106,7 @@ export class LevelSearch {
   /** For the next level. */
   private states: State[] = [];
   /** Of this level, the next one last. */
-  private tries: { readonly state: State; readonly fault: NextFault; readonly rank: number }[] = [];
+  private tries: Try[] = [];
 
   constructor(frame: Frame, seed: string, harm: HarmName) {
     this.frame = frame;
@@ -110,7 +130,7 @@ export class LevelSearch {
     }
     const planned = this.tries.length === 0 || this.events >= this.lastEvent ? this.beginLevel() : 0;
     if (this.events >= this.disksFromEvent) {
-      this.tries = [...this.tries.filter((one) => !isOfDisk(one)), ...this.tries.filter(isOfDisk)];
+      this.tries = disksLast(this.tries);
       this.disksFromEvent = Infinity;
     }
     const { state, fault } = this.tries.pop() ?? {};
@@ -136,24 +156,34 @@ export class LevelSearch {
 
   /** Each level gets an equal share of the runs, and the last one all that are left. @returns How many tries it has. */
   private beginLevel(): number {
-    const { frame, choices, levelsLeft } = this;
+    const { levelsLeft } = this;
     this.lastEvent = levelsLeft > 1 ? ((this.level + 1) * LEVEL_RUNS * EVENTS_OF_RUN) / LEVELS_MAX : Infinity;
-    const all = this.bestStates().flatMap((state) =>
-      nextFaults(frame, state.look, { earlier: state.faults, isRace: state.isRace }, choices).map(
-        (fault) => ({
-          state,
-          fault,
-          rank: state.rank + fault.rank + choices.below(100) / 100,
-        }),
-      ),
-    );
-    const inOrder = inTurns(all, ({ state, fault }) => state.shape + fault.verb);
-    this.tries = [...inOrder.filter((one) => !isOfDisk(one)), ...inOrder.filter(isOfDisk)].reverse();
+    this.tries = disksLast(inTurns(this.triesFrom(this.bestStates()), ({ kind }) => kind)).reverse();
     const endEvent = Math.min(this.lastEvent, LEVEL_RUNS * EVENTS_OF_RUN);
     this.disksFromEvent = this.events + (1 - SHARE_OF_DISKS) * (endEvent - this.events);
     this.states = [];
     if (this.tries.length > 0) this.level++;
     return this.tries.length;
+  }
+
+  private triesFrom(states: readonly State[]): Try[] {
+    const { frame, choices } = this;
+    const { verbs = addedVerbs } = frame;
+    const tries: Try[] = [];
+    for (const state of states) {
+      const { look, faults: earlier, isRace, shape } = state;
+      const firstKind = verbs.length * states.findIndex((other) => other.shape === shape);
+      const isAfterDisk = earlier.some(hitsDisk);
+      for (const fault of nextFaults(frame, look, { earlier, isRace }, choices))
+        tries.push({
+          state,
+          fault,
+          rank: state.rank + fault.rank + choices.below(100) / 100,
+          kind: firstKind + verbs.indexOf(fault.verb),
+          isOfDisk: isAfterDisk || hitsDisk(fault),
+        });
+    }
+    return tries;
   }
 
   private bestStates(): State[] {
@@ -232,12 +262,15 @@ export class LevelSearch {
     const { world, breachCount } = branch.run;
     const inForce = faults.filter(({ untilUs }) => untilUs > world.nowUs);
     const look = lookAt(branch, (id) =>
-      [this.roles.get(id), ...inForce.map(({ verb, servers }) => (servers.includes(id) ? verb : ''))].join(),
+      inForce.reduce(
+        (mark, { verb, servers }) => `${mark},${servers.includes(id) ? verb : ''}`,
+        String(this.roles.get(id)),
+      ),
     );
     const stepsDone = this.frame.stepsMs.filter((ms) => ms * 1_000 <= world.nowUs).length;
     // A fault matters more at the server that wins the next election.
     const next = Math.max(...look.all.map(({ id, mode }) => (mode === MODE.serving ? id : 0)));
-    const hitsNext = faults.some(({ servers }) => servers.join() === String(next));
+    const hitsNext = faults.some(({ servers }) => servers.length === 1 && servers[0] === next);
     const key = [
       kind,
       stepsDone,

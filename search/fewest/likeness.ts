@@ -1,5 +1,7 @@
 /** Which servers and which states look alike, so that a fault is tried at only one of them. */
 import type { Disk, ProcessId } from '../../sim/index.ts';
+import type { QuorumSystem } from '../../model/configuration/quorum.ts';
+import { packed } from '../guided/abstractStates.ts';
 import type { Branch } from '../guided/branch.ts';
 import { hasQuorums, lastOn, type Standing, standingOf, votes } from '../guided/standing.ts';
 import { counterOf, epochOf, type ZabStored, type Zxid } from '../../model/index.ts';
@@ -22,6 +24,15 @@ export interface Look {
 }
 
 const WRITES_MAX = 4;
+
+/** Tuned: a search looks at thousands of states, which share their configurations. */
+const votersTexts = new WeakMap<QuorumSystem, string>();
+
+function votersIn(quorum: QuorumSystem | null): string {
+  if (quorum === null) return '';
+  if (!votersTexts.has(quorum)) votersTexts.set(quorum, quorum.voters.join(' '));
+  return votersTexts.get(quorum) ?? '';
+}
 
 function lacks(disk: Disk<unknown>, zxid: Zxid): boolean {
   const { log } = (disk as Disk<ZabStored>).durable;
@@ -47,44 +58,43 @@ export function lookAt({ root, run }: Branch, besides: (id: ProcessId) => string
   const states = run.world.states();
   const all = root.cast.servers.map((id) => standingOf(states, id));
   const stored = ({ id }: Standing): number => lastOn(states.diskOf(id).durable);
-  const answered = (run.breachCount === 0 ? [] : [...answersIn(run)])
-    .slice(-WRITES_MAX)
-    .map(({ write }) => write.zxid);
+  const answers = answersIn(run);
+  const answered = (run.breachCount === 0 ? [] : answers.toArray(Math.max(0, answers.length - WRITES_MAX))).map(({ write }) => write.zxid);
   const unstored = all.filter(({ id, logged }) =>
     answered.some((zxid) => zxid <= logged && lacks(states.diskOf(id), zxid)),
   );
-  const marks = all.map((one) =>
-    [
-      besides(one.id),
+  const marks = all.map((one) => {
+    const onDisk = stored(one);
+    const facts = packed(
       one.mode,
-      one.active?.voters.join(' '),
-      one.pending?.voters.join(' '),
-      Number(votes(one, one.active)),
-      Number(one.isPendingStored),
-      Number(one.isAheadOfFiles),
-      Number(one.acceptedEpoch > one.currentEpoch),
-      Number(unstored.includes(one)),
-      Number(stored(one) < one.logged && counterOf(one.logged) > 0),
+      votes(one, one.active),
+      one.isPendingStored,
+      one.isAheadOfFiles,
+      one.acceptedEpoch > one.currentEpoch,
+      unstored.includes(one),
+      onDisk < one.logged && counterOf(one.logged) > 0,
       // A server does not notice a gap before the first transaction of an epoch.
-      Number(epochOf(stored(one)) < one.currentEpoch),
-      Number(all.some(({ logged }) => logged > one.logged)),
-      Number(all.some(({ currentEpoch }) => currentEpoch > one.currentEpoch)),
-    ].join(),
-  );
+      epochOf(onDisk) < one.currentEpoch,
+      all.some(({ logged }) => logged > one.logged),
+      all.some(({ currentEpoch }) => currentEpoch > one.currentEpoch),
+    );
+    return `${besides(one.id)},${facts},${votersIn(one.active)},${votersIn(one.pending)}`;
+  });
+  const lastAnswered = answers.last()?.write.zxid ?? 0;
   const newest = Math.max(...all.map(({ version }) => version));
   const ways = [
     all.some(({ pending }) => pending !== null),
     // One server has activated a change that no other has heard of as committed.
     all.some(({ pending }) => pending !== null) &&
       all.filter(({ version }) => version === newest).length === 1,
-    new Set(all.flatMap(({ version, active }) => (version > 0 ? [active?.voters.join()] : []))).size > 1,
+    new Set(all.flatMap(({ version, active }) => (version > 0 ? [votersIn(active)] : []))).size > 1,
     all.some(({ pending, isPendingStored }) => pending !== null && !isPendingStored),
   ];
   return {
     all,
     marks,
     isOneBehind: all.some(
-      (one) => votes(one, one.active) && one.logged < (answersIn(run).last()?.write.zxid ?? 0),
+      (one) => votes(one, one.active) && one.logged < lastAnswered,
     ),
     gap: Math.max(0, ...unstored.map((one) => (stored(one) < one.logged ? 1 : 2))),
     disagreement: ways.filter(Boolean).length,

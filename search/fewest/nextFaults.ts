@@ -28,15 +28,16 @@ const LONG = 5;
 
 /** @param earlier - The faults that have led to the state. @param isRace - The state lasts only a moment. */
 export function nextFaults(
-  { ids, verbs = addedVerbs }: Frame,
+  frame: Frame,
   look: Look,
   { earlier, isRace }: { readonly earlier: readonly NextFault[]; readonly isRace: boolean },
   choices: RandomChoices,
 ): readonly NextFault[] {
+  const { ids, verbs = addedVerbs } = frame;
   const { all, marks } = look;
   const markOf = (id: ProcessId): string =>
     marks[all.findIndex((one) => one.id === id)] + earlier.map(({ servers }) => servers.includes(id)).join();
-  const alike = [...new Set(ids.map(markOf))].map((mark) => ids.filter((id) => markOf(id) === mark));
+  const alike = [...Map.groupBy(ids, markOf).values()];
   // Of servers that look alike, those with the largest ids are taken: they win the next election.
   const groups = alike
     .reduce<readonly Group[]>(
@@ -77,32 +78,51 @@ export function nextFaults(
           4 * Number(hasTwoQuorums(look, servers)),
       })),
     );
-  const ofServers = [...targets.values()].flatMap(({ servers, rank }) => {
-    const of = (more: number, rests: number, action: AuthoredAction): NextFault => ({
-      verb: Object.keys(action)[0] ?? '',
-      servers,
-      rank: rank + more + Number(rank === 0 && 2 * servers.length > ids.length),
-      rests,
-      action,
-    });
-    const [id = 0] = servers;
-    const whom = servers.length === 1 ? id : servers;
-    const stops = [
-      // A restart shows what the files lack.
-      of(!isRace && look.gap + look.disagreement > 0 ? -2 : 0, 1, { restart: whom }),
-      of(1, 2, { kill: whom }),
-      of(1, 0.5, { powerOff: whom, unsynced: 'lost' }),
-    ];
-    if (servers.length > 1) return stops;
-    const later = isRace ? 3 : 0;
-    const own = [
-      ...stops,
-      of(later, LONG, { slowDisk: id, latency: '20ms' }),
-      of(later, 0, { fillDisk: id }),
-      of(later + 2, 1.5, { pause: id }),
-    ];
-    const drawn = others(verbs, ['partition', ...own.map(({ verb }) => verb)]);
-    return [...own, ...drawn.map((verb) => ({ verb, servers, rank: rank + later + 3, rests: 0 }))];
+  const showsGaps = !isRace && look.gap + look.disagreement > 0;
+  const faults: NextFault[] = verbs.includes('partition') ? partitions : [];
+  const known = faultsByTarget.get(frame) ?? new Map<string, readonly NextFault[]>();
+  faultsByTarget.set(frame, known);
+  for (const [names, target] of targets) {
+    const key = `${names};${target.rank};${isRace};${showsGaps}`;
+    const ofTarget = known.get(key) ?? faultsAt(frame, target, { isRace, showsGaps });
+    known.set(key, ofTarget);
+    faults.push(...ofTarget);
+  }
+  return faults;
+}
+
+/** Tuned: the states of a level have 40,000 faults, and few of these differ. */
+const faultsByTarget = new WeakMap<Frame, Map<string, readonly NextFault[]>>();
+
+/** @param showsGaps - A restart would show what the files lack. */
+function faultsAt(
+  { ids, verbs = addedVerbs }: Frame,
+  { servers, rank }: Pick<NextFault, 'servers' | 'rank'>,
+  { isRace, showsGaps }: { readonly isRace: boolean; readonly showsGaps: boolean },
+): readonly NextFault[] {
+  const of = (more: number, rests: number, action: AuthoredAction): NextFault => ({
+    verb: Object.keys(action)[0] ?? '',
+    servers,
+    rank: rank + more + Number(rank === 0 && 2 * servers.length > ids.length),
+    rests,
+    action,
   });
-  return [...partitions, ...ofServers].filter(({ verb }) => verbs.includes(verb));
+  const isAllowed = ({ verb }: NextFault): boolean => verbs.includes(verb);
+  const [id = 0] = servers;
+  const whom = servers.length === 1 ? id : servers;
+  const stops = [
+    of(showsGaps ? -2 : 0, 1, { restart: whom }),
+    of(1, 2, { kill: whom }),
+    of(1, 0.5, { powerOff: whom, unsynced: 'lost' }),
+  ];
+  if (servers.length > 1) return stops.filter(isAllowed);
+  const later = isRace ? 3 : 0;
+  const own = [
+    ...stops,
+    of(later, LONG, { slowDisk: id, latency: '20ms' }),
+    of(later, 0, { fillDisk: id }),
+    of(later + 2, 1.5, { pause: id }),
+  ];
+  const drawn = others(verbs, ['partition', ...own.map(({ verb }) => verb)]);
+  return [...own.filter(isAllowed), ...drawn.map((verb) => ({ verb, servers, rank: rank + later + 3, rests: 0 }))];
 }

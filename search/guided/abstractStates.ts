@@ -83,7 +83,11 @@ const compared = (a: number, b: number): number => (a < b ? 0 : a > b ? 2 : 1);
 /** @returns One number for some that are less than 8. */
 export function packed(...parts: readonly (number | boolean)[]): number {
   let key = 0;
-  for (const part of parts) key = key * 8 + Number(part);
+  for (let index = 0; index < parts.length; index++) {
+    const part = parts[index];
+    // Tuned: `Number` is a call for a boolean.
+    key = key * 8 + (typeof part === 'number' ? part : part ? 1 : 0);
+  }
   return key;
 }
 
@@ -96,7 +100,10 @@ export function abstractStates(
 ): void {
   const all = mapped(ids, (id) => standingOf(states, id));
   const own = all[ids.indexOf(process)] as Standing;
-  let [acceptedEpoch, currentEpoch, version, logged] = [0, 0, 0, 0];
+  let acceptedEpoch = 0;
+  let currentEpoch = 0;
+  let version = 0;
+  let logged = 0;
   for (const one of all) {
     acceptedEpoch = Math.max(acceptedEpoch, one.acceptedEpoch);
     currentEpoch = Math.max(currentEpoch, one.currentEpoch);

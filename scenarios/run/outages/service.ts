@@ -47,11 +47,10 @@ export const isHung = (leader: Readonly<Server>, states: ZabStates): boolean =>
 
 /** Whether the `commit` thread hangs on each server that takes clients for this leader. */
 export function hasNoAnswer(leader: Readonly<Server>, states: ZabStates): boolean {
-  const own = leader.config.leaderServes || leader.role.kind !== 'leading' ? [leader.id] : [];
-  const hangs = (id: ProcessId): boolean => states.hangs(id, 'commit');
-  if (!own.every(hangs)) return false;
-  const all = [...own, ...reachedLearners(leader, states)];
-  return all.length > 0 && all.every(hangs);
+  const servesItself = leader.config.leaderServes || leader.role.kind !== 'leading';
+  if (servesItself && !states.hangs(leader.id, 'commit')) return false;
+  const learners = reachedLearners(leader, states);
+  return (servesItself || learners.length > 0) && learners.every((id) => states.hangs(id, 'commit'));
 }
 
 /** @returns Why a running server would not log a proposal; null if it would. */
@@ -65,21 +64,24 @@ export function obstacleOf(id: ProcessId, states: ZabStates): 'full' | 'failing'
 }
 
 /** The leader, and the followers that get its proposals and can answer. */
-export const inContact = (leader: Readonly<Server>, states: ZabStates): readonly ProcessId[] => [
-  leader.id,
-  ...reachedLearners(leader, states).filter((id) => runningAt(states, id)?.role.kind === 'following'),
-];
+export function inContact(leader: Readonly<Server>, states: ZabStates): readonly ProcessId[] {
+  const servers = [leader.id];
+  for (const id of reachedLearners(leader, states))
+    if (asServer(states.stateOf(id))?.role.kind === 'following') servers.push(id);
+  return servers;
+}
 
 function reachedLearners({ id, role }: Readonly<Server>, states: ZabStates): readonly ProcessId[] {
-  if (role.kind !== 'leading') return [];
-  const reached = role.handlers.filter((handler) => {
+  const reached: ProcessId[] = [];
+  if (role.kind !== 'leading') return reached;
+  for (const handler of role.handlers) {
     const { sid, connection } = handler;
     const learner =
       hasHistory(handler) && !states.isHindered(id, sid, connection) ? runningAt(states, sid)?.role : null;
     const follows = (learner?.kind === 'following' || learner?.kind === 'observing') && learner.leader === id;
-    return follows && areLinked(id, sid, states) && !states.hangs(sid, 'main');
-  });
-  return reached.map(({ sid }) => sid);
+    if (follows && areLinked(id, sid, states) && !states.hangs(sid, 'main')) reached.push(sid);
+  }
+  return reached;
 }
 
 export const areLinked = (a: ProcessId, b: ProcessId, states: ZabStates): boolean =>

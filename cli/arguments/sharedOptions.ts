@@ -13,7 +13,7 @@ export const ensembleOptions = {
   release: valued(
     'R',
     '3.8.0',
-    `release of ZooKeeper to simulate, from 3.4.5 on (default: as in the story, or ${DEFAULT_RELEASE}). For a release that zablab does not know, put ~ before it`,
+    `release of ZooKeeper to simulate, from 3.4 on (default: as in the story, or ${DEFAULT_RELEASE}). For a release that zablab does not know, put ~ before it`,
     { determines: 'run' },
   ),
   bugs: valued(

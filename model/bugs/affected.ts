@@ -3,10 +3,10 @@ import { type Origin, origins } from './histories.ts';
 import type { History } from './record.ts';
 
 /** The last release whose changes were read. A bug without a fix is "not fixed up to" it. */
-export const LAST_CHECKED = '3.9.6';
+export const LAST_CHECKED = '3.10.0';
 
-/** The releases that came out with it, on older lines that still get fixes. */
-const checkedBeside = ['3.8.7'];
+/** The last releases that were read of older lines that still get fixes. */
+const checkedBeside = ['3.8.8', '3.9.7'];
 
 /** The changes of earlier releases were read only for the bugs that they fixed. */
 const FIRST_CHECKED = '3.4.5';

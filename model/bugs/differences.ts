@@ -28,8 +28,8 @@ export const ofRequests = [
   },
   {
     name: 'CVE-2026-79993',
-    before: 'deleteContainer ignores ACLs',
-    rules: [],
+    before: 'any client may send deleteContainer',
+    rules: ['refusesDeleteContainer'],
     seenIn: '3.8.0',
     fixed: ['3.8.7', '3.9.6'],
   },

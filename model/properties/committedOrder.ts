@@ -135,7 +135,8 @@ function noteProposal(
       };
     if (txn.body.type === 'closeSession') order.expiring = order.expiring.delete(txn.session);
   }
-  order.steps = withProposal(order.steps, record, asked);
+  const lastVersion = serviceRulesOf(leader.release.name).versionSkipsAny === true ? -2 : -1;
+  order.steps = withProposal(order.steps, record, asked, lastVersion);
 }
 
 /** The record of a `write` step holds its request unchanged. Its session is not tracked. */

@@ -50,7 +50,7 @@ export function issueText(names: readonly string[], language: Language): string 
   return wordsIn(language).unreported(own.length === names.length ? [] : own);
 }
 
-/** @returns "fixed in 3.5.10 and 3.6.0", or "known to Apache, not fixed up to 3.9.6", of all these bugs together; null if there is nothing to say. */
+/** @returns "fixed in 3.5.10 and 3.6.0", or "known to Apache, not fixed up to 3.10.0", of all these bugs together; null if there is nothing to say. */
 export function fixText(names: readonly string[], language: Language): string | null {
   const [issue, fix] = [issueText(names, language), releasesText(names, language)];
   return issue === null || fix === null ? (issue ?? fix) : wordsIn(language).named({ name: issue, fix });

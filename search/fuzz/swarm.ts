@@ -30,7 +30,7 @@ export interface FuzzOptions {
   readonly profile: ProfileName;
   /** How many servers vote, 1 … 9; drawn for each run by default. */
   readonly servers?: number;
-  /** 3.9.5 by default. */
+  /** The newest release by default. */
   readonly release?: NamedRelease;
   /** Half of the runs have the newest release instead, where the variants are the only bugs. */
   readonly isAlsoInNewest?: boolean;

@@ -53,7 +53,7 @@ it('a story of an older format keeps its run', () => {
 });
 
 it('a run names the limit of the model that it enters', () => {
-  expect(played({ reconfigEnabled: true }, LATE).warnings).toEqual(['warning.noRebind']);
+  expect(played({ reconfigEnabled: true, release: '3.9.7' }, LATE).warnings).toEqual(['warning.noRebind']);
   expect(played({ reconfigEnabled: true, release: '3.10.0' }, LATE).warnings).toEqual(['warning.noRenewal']);
   expect(
     played({ release: '3.8.0', quorumListenOnAllIPs: true }, '0s ownAddress 1 loopback').warnings,

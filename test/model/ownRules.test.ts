@@ -67,7 +67,7 @@ describe.each(publishedReleases().filter((name) => !releases.some((own) => own =
         const isNew = change.rules.every(
           (rule) => serviceRulesOf(release)[rule] === serviceRulesOf(DEFAULT_RELEASE)[rule],
         );
-        return change.rules.length > 0 && isOld === isNew;
+        return isOld === isNew;
       });
       expect(wrong).toEqual([]);
     });

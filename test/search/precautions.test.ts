@@ -94,7 +94,7 @@ it('steps that follow each other keep their order when they get more time', () =
 });
 
 it.each([
-  ['3.9.3', { kind: 'upgradeTo', value: '3.9.5' }, ['3.8.0', '3.9.5']],
+  ['3.9.3', { kind: 'upgradeTo', value: '3.10.0' }, ['3.8.0', '3.10.0']],
   ['3.8.4', { kind: 'upgradeFrom', value: '3.8.4' }, ['3.8.4', '3.8.6']],
 ])('an upgrade from 3.8.0 to 3.8.6 gets a release against a bug that %s fixes', (fixedIn, change, ends) => {
   const own = story(

@@ -8,7 +8,7 @@ export const globalOptions: Help<typeof english.globalOptions> = {
 
 export const ensembleOptions: Help<typeof english.ensembleOptions> = {
   servers: '服务器的数量（默认与故事相同，或 3）',
-  release: `ZooKeeper 的版本，3.4.5 起均可（默认与故事相同，或 ${DEFAULT_RELEASE}）；zablab 不认识的版本请在前面加 ~`,
+  release: `ZooKeeper 的版本，3.4 起均可（默认与故事相同，或 ${DEFAULT_RELEASE}）；zablab 不认识的版本请在前面加 ~`,
   bugs: 'fixed：为该版本加上 zablab 对未修复缺陷的修复；as-released：不加（默认：同故事，否则为 as-released）',
   seed: '所有随机决定的种子（1 到 64 个字符）',
   set: '改动设置项，可重复给出，如 tickTime=500、syncLimit=2、latency=1ms..20ms；variants=NAME 注入一个缺陷',

@@ -156,7 +156,7 @@ const WEIGHT_MAX = 1_000_000;
  * @param files - What each server makes of its own; one or more.
  * @param named - Keys that any of the files names: settings that none names are left to the model.
  * @param release - Older ones dial a server at the address that it names, even at 0.0.0.0.
- * @returns An ensemble of fresh servers of release 3.9.5. Its settings are those of the first file; a server with another `zoo.cfg`
+ * @returns An ensemble of fresh servers of that release. Its settings are those of the first file; a server with another `zoo.cfg`
  *   keeps that.
  */
 export function ensembleOf(
@@ -180,7 +180,7 @@ export function ensembleOf(
     }),
     ...numbers,
     ...flagsIn(first),
-    release: '3.9.5',
+    release,
     variants: [],
     ...(isAlone ? { standalone: true } : {}),
   };

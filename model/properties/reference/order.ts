@@ -15,7 +15,7 @@ import {
 import type { Applied } from './quotas.ts';
 import { initialState, type State } from './state.ts';
 import type { Asker } from './permissions.ts';
-import { type Effect, type Expected, execute, refusal, type Write } from './writes.ts';
+import { type Effect, type Expected, execute, type LastVersion, refusal, type Write } from './writes.ts';
 
 export interface Step {
   /** That of its record, or the one with which an epoch begins. */
@@ -99,7 +99,12 @@ export interface Asked {
 }
 
 /** @param asked - Null if no client asked, or the request is unknown. */
-export function withProposal(steps: Steps, record: LogRecord, asked: Asked | null): Steps {
+export function withProposal(
+  steps: Steps,
+  record: LogRecord,
+  asked: Asked | null,
+  lastVersion: LastVersion = -1,
+): Steps {
   const last = steps.last() as Step;
   const { zxid, cxid, txn } = record;
   const length = last.length + 1;
@@ -114,9 +119,11 @@ export function withProposal(steps: Steps, record: LogRecord, asked: Asked | nul
   if (!isDecided && asked !== null && error === null && hasMalformedPath(asked.write))
     return pushed(steps, { ...skipped, reply: refusal('BADARGUMENTS') });
   const stamp = { zxid, timeMs };
-  const own = isDecided ? execute(last.state, asked.write, session, stamp, asked) : null;
+  const own = isDecided ? execute(last.state, asked.write, session, stamp, asked, lastVersion) : null;
   const executed =
-    own?.isUnsure === false || body === undefined ? own : execute(last.state, writeOf(body), session, stamp);
+    own?.isUnsure === false || body === undefined
+      ? own
+      : execute(last.state, writeOf(body), session, stamp, 'leader', lastVersion);
   if (executed === null) return pushed(steps, skipped);
   const { state, reply, changes } = executed;
   const isNumbered = asked?.isNumbered === true && known !== undefined && changes.length > 0;

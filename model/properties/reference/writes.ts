@@ -63,6 +63,9 @@ const DONE: Expected = { error: 'OK', body: null };
 export const refusal = (error: ErrorCode): Expected => ({ error, body: null });
 export const success = (body: ReplyBody): Expected => ({ error: 'OK', body });
 
+/** The version after which a znode's data or ACL is at version 0 again. 3.10.0 skips −1, which stands for any version. */
+export type LastVersion = -1 | -2;
+
 /** A write that fails, as a whole or in a part, changes nothing. */
 export function execute(
   state: State,
@@ -70,8 +73,9 @@ export function execute(
   session: string,
   stamp: Stamp,
   author: Author = 'leader',
+  lastVersion: LastVersion = -1,
 ): Executed {
-  const execution = new Execution(state, session, stamp, author);
+  const execution = new Execution(state, session, stamp, author, lastVersion);
   const reply = execution.write(write);
   const { nodes, sessions, isRestricted, changes, hasFailed, isUnsure } = execution;
   return hasFailed
@@ -94,14 +98,22 @@ class Execution {
   private readonly author: Author;
   private readonly session: string;
   private readonly stamp: Stamp;
+  private readonly lastVersion: LastVersion;
 
-  constructor({ nodes, sessions, isRestricted }: State, session: string, stamp: Stamp, author: Author) {
+  constructor(
+    { nodes, sessions, isRestricted }: State,
+    session: string,
+    stamp: Stamp,
+    author: Author,
+    lastVersion: LastVersion,
+  ) {
     this.nodes = nodes;
     this.sessions = sessions;
     this.isRestricted = isRestricted;
     this.author = author;
     this.session = session;
     this.stamp = stamp;
+    this.lastVersion = lastVersion;
   }
 
   write(write: Write): Expected {
@@ -171,6 +183,10 @@ class Execution {
     return this.setData(path, node, part.data);
   }
 
+  private versionAfter(version: number): number {
+    return version === this.lastVersion ? 0 : (version + 1) | 0;
+  }
+
   /** Tuned: here and in `changeParent` a literal makes the copy. A spread is several times slower. */
   private setData(
     path: string,
@@ -181,7 +197,7 @@ class Execution {
       data,
       created,
       modified: this.stamp,
-      version: (version + 1) | 0,
+      version: this.versionAfter(version),
       aversion,
       acl,
       session,
@@ -230,7 +246,7 @@ class Execution {
     if (node === undefined) return replyOf(this.fail('NONODE'));
     if (!this.may(ADMIN, node)) return replyOf(this.fail('NOAUTH'));
     if (!isVersion(node.aversion, version)) return replyOf(this.fail('BADVERSION'));
-    const changed = { ...node, acl, aversion: node.aversion + 1 };
+    const changed = { ...node, acl, aversion: this.versionAfter(node.aversion) };
     this.nodes = this.nodes.replace(path, changed);
     this.noteAcl(acl);
     return success({ type: 'stat', stat: statOf(changed) });

@@ -58,6 +58,8 @@ export interface ServiceRules {
   readonly heedsPendingAcl?: true;
   /** Whether the events that a restored watch has missed need READ, too (CVE-2026-59739; 3.8.7, 3.9.6). */
   readonly missedEventsNeedRead?: true;
+  /** Whether a server closes the connection of a client that sends `deleteContainer` (CVE-2026-79993; 3.8.7, 3.9.6). */
+  readonly refusesDeleteContainer?: true;
   /** How many parts a `multiRead` may have (CVE-2026-100302; 3.8.8, 3.9.7). */
   readonly multiReadPartsMax?: number;
 }
@@ -89,6 +91,7 @@ const of3100: ServiceRules = {
   versionSkipsAny: true,
   heedsPendingAcl: true,
   missedEventsNeedRead: true,
+  refusesDeleteContainer: true,
   multiReadPartsMax: 1_000,
 };
 

@@ -60,18 +60,18 @@ it.each([
   [
     'ZOOKEEPER-2832',
     'release',
-    'ZOOKEEPER-2832, known to Apache, not fixed up to 3.9.6, except one form in 3.5.0',
+    'ZOOKEEPER-2832, known to Apache, not fixed up to 3.10.0, except one form in 3.5.0',
   ],
   ['gapsRefused', 'release', 'rule gapsRefused of docs/reference/releases.md, changed in 3.9.4'],
   ['ZOOKEEPER-1699', 'switchedOn', 'ZOOKEEPER-1699 (injected), fixed before 3.5.0 was released'],
   ['no-rollover', 'switchedOn', 'no-rollover (ZOOKEEPER-1277, injected), fixed in 3.3.5, 3.4.4 and 3.5.0'],
-  ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (injected), known to Apache, not fixed up to 3.9.6'],
+  ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (injected), known to Apache, not fixed up to 3.10.0'],
   [
     'snap-keeps-log',
     'release',
-    '(ZOOKEEPER-2832), known to Apache, not fixed up to 3.9.6, except one form in 3.5.0',
+    '(ZOOKEEPER-2832), known to Apache, not fixed up to 3.10.0, except one form in 3.5.0',
   ],
-  ['trunc-keeps-next', 'release', 'next, found by zablab (no Apache issue known), not fixed up to 3.9.6'],
+  ['trunc-keeps-next', 'release', 'next, found by zablab (no Apache issue known), not fixed up to 3.10.0'],
   ['no-trunc', 'switchedOn', 'no-trunc (injected), invented, not a bug of ZooKeeper'],
 ] as const)(
   'the text of %s (%s) names its releases before its general description: %s',
@@ -139,7 +139,7 @@ describe('the story of a bug', () => {
 it('of several bugs, says which have no issue, also in JSON', () => {
   const names = ['ZOOKEEPER-4882', 'trunc-keeps-next'];
   expect(fixText(names, 'en')).toBe(
-    'trunc-keeps-next found by zablab (no Apache issue known), not fixed up to 3.9.6',
+    'trunc-keeps-next found by zablab (no Apache issue known), not fixed up to 3.10.0',
   );
   expect(knownOf({ variants: names, fixed: null })).toEqual({
     names,

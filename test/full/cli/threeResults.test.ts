@@ -162,10 +162,10 @@ describe('a violation that comes from a known bug', () => {
       .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.', '--no-built-in'], directory)).toMatch(
-      /bug snap-keeps-log \(ZOOKEEPER-2832\), known to Apache, not fixed up to 3.9.6/,
+      /bug snap-keeps-log \(ZOOKEEPER-2832\), known to Apache, not fixed up to 3.10.0/,
     );
     expect(await printed(['explain', 'ack-outlives-log'])).toContain(
-      'ack-outlives-log, found by zablab (no Apache issue known), not fixed up to 3.9.6',
+      'ack-outlives-log, found by zablab (no Apache issue known), not fixed up to 3.10.0',
     );
   });
 

@@ -44,6 +44,17 @@ describe('the reference server', () => {
     expect([state, changes, reply.body]).toEqual([initialState, [], { type: 'results', results }]);
   });
 
+  it.each([
+    [-1, -1],
+    [-2, 0],
+  ] as const)('with the last version %d, sets version -2 to %d', (lastVersion, version) => {
+    const first = { ...create('/a'), counters: { sequence: 0, version: -2 } };
+    const write = { type: 'setData', path: '/a', data: '', version: -2 } as const;
+    const before = withProposal(firstSteps(), record(1, created('/a')), asked(first));
+    const after = withProposal(before, record(2, { ...write, version }), asked(write), lastVersion);
+    expect(stepOf(after, 2).state.nodes.get('/a')?.version).toBe(version);
+  });
+
   it('decides by the request, whatever the transaction says', () => {
     const two = withProposal(one, record(2, created('/a')), asked(create('/a')));
     expect(judgeWrite(stepOf(two, 1), 's', 1, { zxid: 1, ...ok })).toBe('held');

@@ -16,7 +16,7 @@ const serverLines: readonly Example[] = [
   ),
   example(
     'a secure client port, which came later',
-    oneOfThree('server.4=zoo4:2888:3888;2181;2281'),
+    { ...oneOfThree('server.4=zoo4:2888:3888;2181;2281'), release: '3.9.7' },
     'zooCfg.serverForm',
     'zooCfg:9:10',
     { key: 'server.4', value: 'zoo4:2888:3888;2181;2281' },
@@ -40,7 +40,7 @@ const serverLines: readonly Example[] = [
     oneOfThree('server.4=zoo4:2888:3888;http'),
     'zooCfg.addressUnresolved',
     'zooCfg:9:10',
-    { host: 'null', port: 'http' },
+    { host: '0.0.0.0', port: 'http' },
   ),
   example(
     'a port that is too large',

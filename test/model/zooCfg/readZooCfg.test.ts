@@ -205,6 +205,7 @@ describe('one server', () => {
         'autopurge.purgeInterval=1h',
       ),
       myid: 'x',
+      release: '3.9.5',
     });
     expect(errors.map(({ id, line }) => [id, line])).toEqual([
       ['zooCfg.notANumber', 1],

@@ -27,7 +27,7 @@ const recorded: readonly Recorded[] = readFileSync(
 )
   .trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as Recorded);
+  .map((line) => ({ ...(JSON.parse(line) as Recorded), release: '3.9.5' }));
 
 /** They count servers with groups, too, where zablab looks at the groups. */
 const ofMajorities: readonly string[] = ['zooCfg.toleratesNoFailure', 'zooCfg.evenVoters'];

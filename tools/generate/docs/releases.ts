@@ -60,30 +60,30 @@ const requestRows = ofRequests.map(({ name, before, fixed }) => [name, before, f
 
 export const releasesPage = `# Releases
 
-${wrap(`zablab takes each published release of ZooKeeper from 3.4.5 on, and models ${releases.length} of them: ${releases.join(', ')}.`)}
+${wrap(`zablab takes each published release of ZooKeeper from 3.4.0 on, with each of its modelled bugs. The rules of ${releases.length} *modelled* releases are written down: ${releases.join(', ')}.`)}
 
 Choose a release with \`--release 3.6.3\`, or with \`release: 3.6.3\` in a story: for the whole ensemble, for one server, or for a server at its restart.
-For a release that is not modelled, zablab runs the next one of its line, or the last, and the heading names both.
-A warning names the [bugs and rules](bugs.md) in which the two differ, and these changes of requests:
+Any other release has the rules of the next modelled one of its line, or the last, except where the history of a [bug or rule](bugs.md) separates the two.
+So 3.4.12 is 3.4.14 with ZOOKEEPER-2959. The same holds for these changes of requests:
 
 ${table(['change', 'before it', 'first releases with it'], requestRows)}
 
-A story has no verdict if it fails with a bug that only your release has,
-if the model can add that bug and all servers run one release. \`zablab list 3.6.2\` names the known bugs of a release that its simulation lacks.
+\`zablab list 3.6.2\` names the known bugs of a release that its simulation lacks. A warning names those that its neighbour never had or has fixed.
+Only an injected ZOOKEEPER-3125 is simulated in 3.4.
 
-A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.9.8\` runs the nearest modelled release, with a warning. \`~3.6\` is the newest of that line.
+A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.9.8\` runs 3.9.7, and \`~4.0\` the default, with a warning. \`~3.6\` is the newest of that line.
 
 ## What was read
 
 The rules and the histories of bugs come from Apache's tags. [The protocol](../internals/protocol.md) compares the simulation with 3.9.5.
-Up to 3.8.8, 3.9.7 and 3.10.0, later tags do not change election, synchronisation or broadcast, so 3.10.0 has the open bugs of 3.9.5.
+The changes from 3.4.5 up to 3.8.8, 3.9.7 and 3.10.0 were read. After 3.8.6 and 3.9.5, none touches election, synchronisation or broadcast, so none fixes an open bug.
 
 | release | its other advisories, which are not modelled |
 |---|---|
 | 3.8.7, 3.9.6 | CVE-2026-59969 (host names in quorum TLS); CVE-2026-84439 and CVE-2026-84501 (forged log entries) |
 | 3.8.8, 3.9.7 | CVE-2026-100252 (SASL identities). Two let a client keep a server of an earlier release from starting: CVE-2026-100300 (by writes under \`/zookeeper/quota\`) and CVE-2026-115448 (by deeply nested znodes) |
 
-3.10.0 is modelled with the changes of requests above, except CVE-2026-79993 and the 64 MB limit of \`multiRead\`, and with these:
+The 64 MB limit of \`multiRead\` is not modelled. 3.10.0 has these changes, too:
 
 - \`autopurge.purgeInterval\` takes ms, s, m, h or d. Its milliseconds have 32 bits: 25 days overflow.
 - A server's line may end with \`;port;securePort\` or \`;;securePort\`.

@@ -1,5 +1,6 @@
 /** The loop of each search: it draws a run from its seed, plays it and counts it. */
 import { asOneRun, together } from '../scenarios/run/account/account.ts';
+import { inRun } from '../scenarios/run/account/knownBugRuns.ts';
 import { isUneventful } from './overlap/facts.ts';
 import { playPreferringExact } from './preferExact.ts';
 import { type Outcome, STUCK, type Subject } from './subject.ts';
@@ -40,13 +41,12 @@ function withRun(chunk: Chunk & Counts, outcome: Outcome): Chunk & Counts {
   const more = {
     ...(failed && isNew && { drawn: failed }),
     ...(harm && { harm }),
-    ...(outcome.isTolerated && { isTolerated: outcome.isTolerated }),
     ...(ends && { isLast: ends }),
   };
   return {
     ...chunk,
     ...mergeCounts(chunk, countsOf(index, outcome)),
-    account: together(account, asOneRun(outcome.account)),
+    account: together(account, inRun(asOneRun(outcome.account), index)),
     digests: [...chunk.digests, outcome.digest],
     failures: failure === null ? failures : [...failures, { index, failure, ...more }],
     ...(overlap && { overlaps: isUneventful(overlap) ? overlaps : [...overlaps, { index, ...overlap }] }),

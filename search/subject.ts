@@ -31,6 +31,12 @@ export interface Drawn {
   readonly branchOf?: string;
   /** No fault is added after a violation. */
   readonly isNotContinued?: boolean;
+  /** It is played again with fixes, only to see whether it fails. */
+  readonly isReplay?: boolean;
+  /** Only the result of its program counts, and no property of the servers. */
+  readonly ignoresViolations?: boolean;
+  /** Why its failure fails the search, which a shorter story must keep. `new`: it remains with all known bugs fixed. `before`: the story without the steps that lead to the harm. */
+  readonly cause?: 'new' | { readonly bug: string } | { readonly harm: HarmName; readonly before: Scenario };
   /** Which case of a story it is; or the seed of a run that is played in each case. */
   readonly case?: { readonly index: number; readonly label: LocalText | undefined };
   readonly inEachCase?: string;
@@ -86,10 +92,10 @@ export interface Outcome {
   readonly isCutShort: boolean;
   /** If it has a failure, no later run is wanted. */
   readonly isLast?: boolean;
-  /** Its failure is listed, and does not fail the search. */
-  readonly isTolerated?: true;
   /** The run that has the failure, if it is not the one that was drawn. */
   readonly failed?: Drawn;
+  /** Of a run with many branches: those that have failed in other ways. */
+  readonly otherFailures?: readonly Required<Pick<Outcome, 'failure' | 'failed' | 'account'>>[];
   /** In a search for a harm: the failure has led to it. */
   readonly harm?: HarmName;
   /** Only of a guided run. */
@@ -145,6 +151,8 @@ export interface Subject {
   readonly spanFrom?: (run: number) => Span;
   /** @param watching - The run of a program does not follow it. */
   play(drawn: Drawn, watching?: Watching): Outcome | Promise<Outcome>;
+  /** Only of a story of the user. @returns The run with the steps that lead from this violation to a harm, if some are found. */
+  readonly toHarm?: (failed: Drawn, property: string) => Drawn | null;
   /** @returns Null if the run does not fail in this way. */
   readonly shrink: (
     drawn: Drawn,

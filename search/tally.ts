@@ -70,7 +70,7 @@ export interface Counts extends Readonly<Record<Counter, number>> {
   readonly levels?: readonly Level[] | undefined;
 }
 
-export interface FoundFailure extends Pick<Outcome, 'isTolerated'> {
+export interface FoundFailure {
   /** Number of the run in its search. */
   readonly index: number;
   readonly failure: Failure;
@@ -80,6 +80,8 @@ export interface FoundFailure extends Pick<Outcome, 'isTolerated'> {
   readonly harm?: HarmName;
   /** The search was for such a failure. */
   readonly isLast?: true;
+  /** Only in results of 0.6.0: it is listed, and has not failed its search. */
+  readonly isTolerated?: true;
 }
 
 /** Consecutive runs, as threads send them and files of results keep them. Results of earlier releases lack some fields. */

@@ -1,13 +1,9 @@
 /** `--faults` and `--max-faults`: their values, and what a search says about them. */
-import { say } from '../../api/message.ts';
-import { propertyName } from '../../scenarios/text/property.ts';
-import { claimNamed } from '../../model/properties/all.ts';
-import { type Account, badIn, type Entry, warning } from '../../scenarios/run/account/account.ts';
-import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type Entry, warning } from '../../scenarios/run/account/account.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { kindsOfFaults } from '../../search/added/faults.ts';
 import { addedKinds, type FaultLimits, isLimited } from '../../search/faultLimits.ts';
-import { numberIn, type Outcome, type Subject } from '../../search/subject.ts';
+import type { Subject } from '../../search/subject.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Values } from '../arguments/declaration.ts';
 import { faultOptions } from '../arguments/sharedOptions.ts';
@@ -57,30 +53,7 @@ export function tellingLimits(subject: Subject, limits: StoryOptions): Subject {
       outcome: isSeen ? 'seen' : 'missed',
       text: isSeen ? said : none,
     };
-    const whole = { ...outcome, account: [...outcome.account, own, ...ofKinds] };
-    const isForHarm =
-      (limits.find ?? limits.eachFault) !== undefined && limits.maxFaults !== undefined && kinds.length > 0;
-    return isForHarm ? onlyHarmFails(whole, numberIn(drawn.guided ?? drawn.story.seed ?? '')) : whole;
+    return { ...outcome, account: [...outcome.account, own, ...ofKinds] };
   };
   return { ...subject, faultLimits: limits, play };
-}
-
-/** The violation of a built-in property becomes a warning. A claim, an assertion and the story as it is written still fail. */
-function onlyHarmFails(outcome: Outcome, run: number): Outcome {
-  const { failure, harm, overlap } = outcome;
-  const isBuiltIn = (name: string): boolean => name === LEADERLESS || claimNamed(name) !== undefined;
-  if (failure === null || harm || overlap?.splitBrain === 'seen' || !isBuiltIn(failure.property))
-    return outcome;
-  if (badIn(outcome.account).some(({ isAsWritten }) => isAsWritten)) return outcome;
-  const text = inEachLanguage((language) =>
-    tell(
-      guidedMessage('limits.other', { property: say(propertyName(failure.property), language), run }),
-      language,
-    ),
-  );
-  const account: Account = [
-    ...outcome.account.filter((one) => one.outcome !== 'bad' || !isBuiltIn(one.name)),
-    aboutLimits(failure.property, text),
-  ];
-  return { ...outcome, account, isTolerated: true };
 }

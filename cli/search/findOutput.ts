@@ -130,17 +130,15 @@ export function besidesLines(
   const [first] = others;
   if (first === undefined) return [];
   if (harmed !== undefined && !isDetailed) return [];
+  const heading = context.text(guidedMessage('guided.others', { properties: others.length }));
   return [
     '',
-    ...wrap(context.text(guidedMessage('guided.others', { properties: others.length })), columns),
+    ...wrap(`✗ ${heading}`, columns, '  ').map(paint.red),
     command('--only', String(first.first.index)),
     ...others.flatMap(({ property, runs, first: { index } }) => {
       const params = { property: fullName(property, context), runs, first: index };
       const text = context.text(guidedMessage('guided.other', params));
-      // These do not fail a search of each single fault.
-      return setting.listed
-        ? wrap(`· ${text}`, columns, '  ')
-        : wrap(`✗ ${text}`, columns, '  ').map(paint.red);
+      return wrap(`✗ ${text}`, columns, '  ').map(paint.red);
     }),
   ];
 }

@@ -17,6 +17,7 @@ import { isMixed, type ProfileName } from '../../search/fuzz/swarmSettings.ts';
 import { type StandIn, standInFor } from '../../scenarios/story/resolve/standIns.ts';
 import { DEFAULT_BUGS } from '../../scenarios/story/resolve/bugMode.ts';
 import { drawSwarm, type FuzzOptions, optionsOfBug } from '../../search/fuzz/swarm.ts';
+import { namesOfBug } from '../../search/subjects/asking.ts';
 import { InputError } from '../terminal/errors.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf } from '../files/changes.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
@@ -124,6 +125,8 @@ export function readSearch(typed: CampaignOptions) {
       ...passed,
       ...faultLimitsOf(typed),
       ...(isEach && { eachFault: seed }),
+      ...(bug !== null && { asked: namesOfBug(bug) }),
+      ...(typed.only !== undefined && { isChosen: true }),
       ...(full === true && { isFull: true }),
       ...(typed.accept !== undefined && { accept: acceptedBugs(typed.accept) }),
     },
@@ -164,7 +167,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const isLimited = ['runs', 'for', 'only', 'shard', 'results', 'queue'].some((key) => key in typed);
   // A setting may cause a failure, too.
   const isAlone = settings.length === 0;
-  const endsAtBug = profile === 'all' && find === null && isAlone && !isLimited && bug?.name;
+  const endsAtBug = profile === 'all' && find === null && isAlone && !isLimited && bug !== null;
   return {
     ...limitsOf(typed),
     options:

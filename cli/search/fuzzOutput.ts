@@ -2,11 +2,13 @@
 import { isPlainStory } from '../../scenarios/story/intervention/firstStarts.ts';
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { say } from '../../api/message.ts';
+import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
+import { knownBugsIn } from '../../scenarios/run/account/knownBugRuns.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { propertyName } from '../../scenarios/text/property.ts';
 import { hasExpectations } from '../../search/subjects/expectations.ts';
 import type { Context } from '../terminal/context.ts';
-import { areBugsOff, possibleProbes } from './searchedBugs.ts';
+import { possibleProbes } from './searchedBugs.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { ratesOf, ratesOfCpu } from './fuzzProgress.ts';
 import { oneLine } from '../terminal/oneLine.ts';
@@ -14,10 +16,13 @@ import type { Paint } from '../terminal/paint.ts';
 import { assumedTexts, releaseText, withFixesText } from '../output/releaseText.ts';
 import type { Layout } from '../output/report/text.ts';
 import { acceptedTexts, briefJudgedTexts, judgedTexts } from '../output/report/judgedRuns.ts';
+import { knownBugLines } from '../output/report/knownBugs.ts';
+import { knownMessage } from '../output/report/knownBugTexts.ts';
+import type { Judged } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldTexts } from '../output/verdicts.ts';
-import { type Summary, verdictsOf } from './summary.ts';
-import { type Block, table } from '../terminal/table.ts';
+import { type Summary, verdictsOf, violatedByKnownBugs } from './summary.ts';
+import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import { LEVEL_RUNS } from '../../search/guided/spans.ts';
@@ -108,13 +113,17 @@ export function briefLines(
         ],
         [
           label('fuzz.properties', context),
-          isGreen ? heldTexts(verdictsOf(summary), false, context, paint) : [],
+          isGreen
+            ? [
+                ...heldTexts(verdictsOf(summary), false, context, paint),
+                ...knownViolationTexts(summary, context),
+              ]
+            : [],
         ],
         [
           context.text(recordMessage('record.judged')),
-          (isGreen ? briefJudgedTexts : acceptedTexts)(summary.account, context).map(oneLine),
+          (isGreen ? briefJudgedTexts : acceptedTexts)(withoutKnownBugs(summary), context).map(oneLine),
         ],
-        bugsBlock(isGreen && setting.file === null && areBugsOff(setting), context),
       ],
       columns,
       paint,
@@ -122,10 +131,52 @@ export function briefLines(
   ];
 }
 
-const bugsBlock = (areOff: boolean, context: Context): Block => [
-  context.text(guidedMessage('guided.bugs')),
-  areOff ? [context.text(guidedMessage('guided.openBugs', { option: unbroken('--bugs as-released') }))] : [],
-];
+/** The known bugs have a table of their own. */
+const withoutKnownBugs = ({ account }: Summary): Account =>
+  account.filter(({ known }) => known === undefined);
+
+function knownViolationTexts({ account }: Summary, context: Context): readonly string[] {
+  const { length: properties } = violatedByKnownBugs(account);
+  return properties === 0
+    ? []
+    : [`${NEUTRAL} ${context.text(knownMessage('known.violated', { properties }))}`];
+}
+
+/** @returns The first line of a search that has passed although some of its runs have failed. */
+export function passedLines(
+  { account, runs }: Summary,
+  { file, find, bug, listed }: FuzzSetting,
+  { columns, paint }: Layout,
+  context: Context,
+): readonly string[] {
+  const { length: bugs } = knownBugsIn(account);
+  // A search for a harm begins with its own answer.
+  if (bugs === 0 || find !== null || listed) return [];
+  const text = context.text(knownMessage('known.passed', { runs, bugs, isOfModel: (file ?? bug) === null }));
+  return wrap(`✓ ${text}`, columns, '  ').map(paint.green);
+}
+
+/** @returns The table of the known bugs. A search that asks about nothing else then says whether anything was new. */
+export function closingLines(
+  { account }: Judged,
+  { groups }: Summary,
+  { file, find, bug, isChosen }: FuzzSetting,
+  { columns, paint }: Layout,
+  context: Context,
+): readonly string[] {
+  const [heading, ...rows] = knownBugLines(account, context);
+  if (heading === undefined) return [];
+  const runsOf = (all: readonly { readonly runs: number }[]) => ({
+    runs: all.reduce((sum, { runs }) => sum + runs, 0),
+  });
+  const news = {
+    passed: knownMessage('known.nothingNew', runsOf(knownBugsIn(account))),
+    failed: knownMessage('known.new', runsOf(groups)),
+    noVerdict: knownMessage('known.unknown'),
+  }[verdictOf(account)];
+  const isPlain = (file ?? find ?? bug) === null && isChosen !== true;
+  return ['', paint.dim(heading), ...rows, ...(isPlain ? ['', ...wrap(context.text(news), columns)] : [])];
+}
 
 /** The verdict names any other loop. */
 const loopTexts = ({ account }: Summary, { language }: Context): readonly string[] =>
@@ -161,6 +212,7 @@ export function summaryLines(
   const results = [
     ...(groups.length === 0 ? [] : [paint.red(`${NO} ${broken}`)]),
     ...heldTexts(verdicts, true, context, paint),
+    ...knownViolationTexts(summary, context),
   ];
   const requests = summary.requests === 0 ? [] : [context.text({ id: 'fuzz.requests', params: summary })];
   // Runs of programs and invariants have no second part.
@@ -190,8 +242,10 @@ export function summaryLines(
             : [],
         ],
         [label('fuzz.properties', context), results],
-        [context.text(recordMessage('record.judged')), judgedTexts(summary.account, context).map(oneLine)],
-        bugsBlock(areBugsOff(setting), context),
+        [
+          context.text(recordMessage('record.judged')),
+          judgedTexts(withoutKnownBugs(summary), context).map(oneLine),
+        ],
         // Not printed for an interrupted campaign, whose next run would do a different number of runs.
         [label('fuzz.digest', context), isInterrupted || hasGaps || summary.runs === 0 ? [] : [digest]],
       ],

@@ -29,8 +29,6 @@ export const english = {
   'limits.unused': (p: { kind: string }) => `no run had an added fault of the kind ${p.kind}`,
   'limits.kind': (p: { word: string; known: readonly string[] }) =>
     `--faults: unknown kind "${p.word}"; the kinds are ${p.known.join(', ')}`,
-  'limits.other': (p: { property: string; run: number }) =>
-    `run ${p.run} violated "${p.property}" without a harm that is sought; with --max-faults, that does not fail the search`,
   'each.needsStory': () =>
     '--runs all needs a story or a zoo.cfg, such as: zablab fuzz restart.yaml --max-faults 1 --runs all',
   'each.needsOne': () => 'only single faults can all be tried: give --max-faults 1, or a number of runs',
@@ -86,11 +84,8 @@ export const english = {
   'guided.recovery': (p: { recovered: number; checked: number }) =>
     `${grouped(p.recovered)} of ${counted(p.checked, 'checked run')} recovered; --detail says more`,
   'guided.asked': () => 'other bug',
-  'guided.bugs': () => 'open bugs',
-  'guided.openBugs': (p: { option: string }) =>
-    `were off in these runs; to search with them, add ${p.option}`,
   'guided.others': (p: { properties: number }) =>
-    `${counted(p.properties, 'property was', 'properties were')} violated without leading to a harm that is sought. Each command repeats the first such run:`,
+    `${counted(p.properties, 'property was', 'properties were')} violated, and not by a known bug that this search leaves aside. No harm that is sought followed. To repeat the first such run:`,
   'guided.other': (p: { property: string; runs: number; first: number }) =>
     `${p.property}: ${p.runs === 1 ? `run ${p.first}` : `${counted(p.runs, 'run')}, first ${p.first}`}`,
 };

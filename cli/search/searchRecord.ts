@@ -9,6 +9,7 @@ import {
   judged,
 } from '../output/report/record.ts';
 import { judgedTexts, limitTexts } from '../output/report/judgedRuns.ts';
+import { withFuzzCommands } from '../output/report/knownBugs.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldSummary } from '../output/verdicts.ts';
 import type { Context } from '../terminal/context.ts';
@@ -30,7 +31,7 @@ export function searchRecord(
   context: Context,
 ): Judged {
   const { runs, slowestMs } = summary;
-  const account = together(evidence.account, setting.objections ?? []);
+  const account = withFuzzCommands(together(evidence.account, setting.objections ?? []), setting.drawOptions);
   const unfinished = summary.unrecoverable.reduce((sum, one) => sum + one.runs, summary.cutShort);
   const parts = [
     ...(setting.listed ? eachFaultTexts(setting, summary, context) : [evidence.summary]),

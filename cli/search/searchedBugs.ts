@@ -4,10 +4,6 @@ import { propertyRecords } from '../../model/properties/all.ts';
 import { probeNames } from '../../search/tally.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 
-/** Whether the open bugs are off although the user has not said so. */
-export const areBugsOff = ({ bugs, bug, drawOptions }: FuzzSetting): boolean =>
-  bugs === 'fixed' && bug === null && !drawOptions.includes('--bugs');
-
 /** @returns The situations, without those that need a bug which the release does not have. */
 export const possibleProbes = ({ file, variants, release }: FuzzSetting): readonly string[] =>
   probeNames.filter(

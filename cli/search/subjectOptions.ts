@@ -2,6 +2,7 @@
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { ProfileOptions } from '../../search/defaultSubject.ts';
 import type { ClientsOptions } from '../../search/programs/builtIn.ts';
+import type { Question } from '../../search/subjects/asking.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
 import type { Program } from '../live/programs/bundle.ts';
@@ -16,8 +17,9 @@ interface CodeOptions extends Pick<StoryOptions, 'find' | 'isFull'> {
 }
 
 export type SubjectOptions = Pick<StoryOptions, 'accept' | 'verbs' | 'maxFaults'> &
+  Pick<Question, 'asked' | 'isChosen'> &
   (
-    | (ProfileOptions & { readonly endsAtBug?: string })
+    | (ProfileOptions & Pick<Question, 'endsAtBug'>)
     | (ClientsOptions & { readonly profile: 'clients' })
     | (StoryOptions & {
         readonly story: Scenario;

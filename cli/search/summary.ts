@@ -1,5 +1,7 @@
 /** What a campaign gives besides the tally of its runs. */
 import { properties } from '../../model/index.ts';
+import type { Account } from '../../scenarios/run/account/account.ts';
+import { knownBugsIn } from '../../scenarios/run/account/knownBugRuns.ts';
 import type { CountedVerdict } from '../../scenarios/run/propertyResults.ts';
 import type { Counted } from '../../search/driver.ts';
 import type { FailureGroup, Tally } from '../../search/tally.ts';
@@ -22,14 +24,19 @@ export interface CampaignResult extends Tally {
 
 export type Summary = Counted<CampaignResult> & { readonly worstFaults?: readonly ToldFault[] };
 
+export const violatedByKnownBugs = (account: Account): readonly string[] => [
+  ...new Set(knownBugsIn(account).flatMap((one) => one.properties)),
+];
+
 /** @returns The result of each property that was checked, and of each other failure. */
 export function verdictsOf({
   exercised,
   groups,
-}: Pick<Summary, 'exercised'> & {
+  account,
+}: Pick<Summary, 'exercised' | 'account'> & {
   readonly groups: readonly Pick<FailureGroup, 'property'>[];
 }): readonly CountedVerdict[] {
-  const violated = new Set(groups.map(({ property }) => property));
+  const violated = new Set([...groups.map(({ property }) => property), ...violatedByKnownBugs(account)]);
   return [...new Set([...Object.keys(exercised), ...violated])].map((name) => ({
     name,
     mood: properties.find((one) => one.name === name)?.mood ?? 'always',

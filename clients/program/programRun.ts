@@ -1,7 +1,7 @@
 /** One run of a program. Virtual time passes only while all its clients wait, so the same program and story give the same run. */
 import { properties as builtIn, type ZabProcess } from '../../model/index.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
-import { type Account, together } from '../../scenarios/run/account/account.ts';
+import { type Account, type Entry, together } from '../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
 import { faultCount } from '../../scenarios/run/faultCount.ts';
@@ -60,6 +60,8 @@ export interface ProgramRunOptions {
   readonly isIncomparable?: boolean;
   /** How many of the first steps of the story are the user's, not counting expectations. By default all. */
   readonly kept?: number;
+  /** The run ends as its program does, whichever property the servers violate. */
+  readonly ignoresViolations?: boolean;
   /** Called whenever the program begins to wait. */
   readonly where?: () => Origin;
 }
@@ -86,6 +88,7 @@ export class ProgramRun {
   private readonly steps: Scenario['steps'];
   private readonly kept: number | undefined;
   private readonly hasDigest: boolean;
+  private readonly ignoresViolations: boolean;
   private end: ProgramEnd | null = null;
 
   /** @param story - The ensemble, and what happens to its servers and to the clients of the program. @throws ScenarioError about it. */
@@ -94,6 +97,7 @@ export class ProgramRun {
     const { ofServers, pauses } = splitStory(story);
     this.steps = story.steps.filter((step) => !('expect' in step));
     this.kept = options.kept;
+    this.ignoresViolations = options.ignoresViolations ?? false;
     this.hasDigest = recorder !== null || !isIncomparable;
     this.host = new Host(ofServers, {
       recorder,
@@ -136,7 +140,8 @@ export class ProgramRun {
       start().catch(this.fail);
       const own = await this.follow(runtime);
       const { ensemble } = this.host;
-      const { nowUs: atUs, failure: broken } = ensemble;
+      const atUs = ensemble.nowUs;
+      const broken = this.ignoresViolations ? null : ensemble.failure;
       const end =
         broken === null || own.type === 'outside'
           ? own
@@ -162,7 +167,12 @@ export class ProgramRun {
       }),
       pauseEntries(steps, this.paused, kept ?? steps.length, nowUs),
     );
-    return withReturn(account, nowUs);
+    const isIgnored = ({ kind, outcome }: Entry): boolean =>
+      this.ignoresViolations && outcome === 'bad' && (kind === 'property' || kind === 'run');
+    return withReturn(
+      account.filter((entry) => !isIgnored(entry)),
+      nowUs,
+    );
   }
 
   private async follow({ idle, outside }: Runtime): Promise<ProgramEnd | OutsideEnd> {

@@ -36,7 +36,7 @@ export class DrawnStories {
       ),
       account.filter(isWarning),
       added,
-      account.filter(({ topic }) => topic === 'accepted' || topic === 'paths'),
+      account.filter(({ topic, known }) => topic === 'accepted' || topic === 'paths' || known !== undefined),
     );
     if (missed.length > 0) [this.dropped, this.reason] = [this.dropped + 1, this.reason ?? missed[0] ?? null];
     return missed;

@@ -46,10 +46,15 @@ const isOptionalFault = (step: AuthoredStep): boolean => step.optional === true 
  * these happen in the run without such faults.
  *
  * @param properties - Checked besides the built-in ones.
+ * @param expected - Properties that may be violated; by default the `breaks` of the story.
  */
-export function judgeAlone(story: Scenario, properties: readonly Property<ZabProcess>[]): JudgedAlone {
+export function judgeAlone(
+  story: Scenario,
+  properties: readonly Property<ZabProcess>[],
+  expected?: readonly string[],
+): JudgedAlone {
   const judge = (one: Scenario, kept?: number) => {
-    const judged = judgeClaims(one, properties, { kept });
+    const judged = judgeClaims(one, properties, { kept, ...(expected && { expected }) });
     const isRefused =
       !one.steps.some(isFault) &&
       missedIn(judged.account).some(

@@ -14,7 +14,7 @@ export const aimedAt = (subject: SubjectOfStories, harm: HarmName, moves: Pursui
   play(drawn, watching) {
     const outcome = subject.play(drawn, watching);
     const { failure, failed = drawn } = outcome;
-    if (failure === null) return outcome;
+    if (failure === null || drawn.isReplay === true) return outcome;
     if (failure.property === LEADERLESS) return harm === 'outage' ? { ...outcome, harm } : outcome;
     const { reached, events } = pursue(failed, {
       property: failure.property,

@@ -174,7 +174,7 @@ export function tidied(
 }
 
 /** A rule about data does not lead to an outage. One that is reached anyway has another cause. */
-function harmsAfter(property: string): readonly HarmName[] {
+export function harmsAfter(property: string): readonly HarmName[] {
   const kind = claimNamed(property)?.harm;
   if (kind === 'stuck') return ['outage'];
   const ofData = harmNames.filter((name) => name !== 'outage' && name !== 'lost-write');

@@ -52,7 +52,7 @@ export function unlessAccepted(
 export const OTHER_SEEDS = ['a', 'b'];
 
 /** A failure that may have another cause than the accepted bugs leaves the search without a verdict. */
-const UNDECIDED: Entry = {
+export const UNDECIDED: Entry = {
   kind: 'run',
   name: 'undecided failure',
   outcome: 'missed',
@@ -60,6 +60,26 @@ const UNDECIDED: Entry = {
 };
 
 const passes = ({ failure, isCutShort }: Outcome): boolean => failure === null && !isCutShort;
+
+/** Plays the failing run of `first` with another story. The outcome can stand for that run in its search. */
+export async function replayOf(
+  subject: Pick<Subject, 'play'>,
+  { digest, guided, levels, overlap }: Outcome,
+  run: Drawn,
+  story: Scenario,
+  how: Pick<Drawn, 'isReplay'> = {},
+): Promise<Outcome> {
+  const isOtherSeed = story.seed !== run.story.seed;
+  const failed = { ...(isOtherSeed && { branchOf: run.story.seed ?? '1' }), ...run, story };
+  const outcome = await subject.play({ ...failed, ...how });
+  const ofBranch = guided && {
+    guided,
+    convergence: null,
+    account: outcome.account.filter((entry) => entry.outcome !== 'missed'),
+  };
+  const ofFirst = { digest, ...(levels && { levels }), ...(overlap && how.isReplay && { overlap }) };
+  return { failed, ...outcome, ...ofFirst, ...ofBranch };
+}
 
 /** @returns The same runs. One that fails is replaced by the run with the fixes, in which no accepted bug can be blamed. */
 export function accepting<Some extends Pick<Subject, 'play'>>(
@@ -69,26 +89,14 @@ export function accepting<Some extends Pick<Subject, 'play'>>(
   const play: Subject['play'] = async (drawn, watching) => {
     const first = await subject.play(drawn, watching);
     if (passes(first) || first.failure?.property === STUCK) return first;
-    const { failure, digest, guided } = first;
+    const { failure } = first;
     const run = withGrace(first.failed ?? drawn, first);
     const [outcomes, budget] = [[] as Outcome[], budgetOfBlame()];
     // A subject gives each of its runs a limit of events itself.
     const replay = async (story: Scenario) => {
       const isOtherSeed = story.seed !== run.story.seed;
-      const failed = { ...(isOtherSeed && { branchOf: run.story.seed ?? '1' }), ...run, story };
-      const outcome = await subject.play(failed);
-      const ofBranch = guided && {
-        guided,
-        convergence: null,
-        account: outcome.account.filter((entry) => entry.outcome !== 'missed'),
-      };
-      outcomes.push({
-        failed,
-        ...outcome,
-        digest,
-        ...ofBranch,
-        ...(first.levels && { levels: first.levels }),
-      });
+      const outcome = await replayOf(subject, first, run, story);
+      outcomes.push(outcome);
       const isSame = failure !== null && outcome.failure?.property === failure.property;
       return { ...outcome, fails: isOtherSeed ? isSame : !passes(outcome) };
     };
@@ -148,7 +156,7 @@ function knownIn({ failure, requests, failed }: Outcome, drawn: Drawn): readonly
 }
 
 /** A branch ends at its failure, which a fix may only delay. */
-function withGrace(run: Drawn, { failure }: Outcome): Drawn {
+export function withGrace(run: Drawn, { failure }: Outcome): Drawn {
   if (run.branchOf === undefined || failure === null) return run;
   const untilUs = Math.max(micros(run.story.until ?? '0s'), graceEndUs({ names: [], atUs: failure.atUs }));
   return { ...run, story: { ...run.story, until: duration(untilUs) } };

@@ -73,7 +73,12 @@ export function overCases(
     const { index, label } = drawn.case ?? {};
     const outcome = await at(index).play(drawn, watching);
     const failed = outcome.failure && marked(outcome.failed ?? drawn, index);
-    return { ...outcome, account: inCase(outcome.account, label), ...(failed && { failed }) };
+    const otherFailures = (outcome.otherFailures ?? []).map((other) => ({
+      ...other,
+      failed: marked(other.failed, index),
+      account: inCase(other.account, label),
+    }));
+    return { ...outcome, account: inCase(outcome.account, label), otherFailures, ...(failed && { failed }) };
   };
   const lists = first.listed ? cases.flatMap((_, index) => at(index).listed ?? []) : [];
   /** Where each fault is tried, the cases come one after another. */
@@ -108,6 +113,7 @@ export function overCases(
       }
       return all;
     },
+    toHarm: (drawn, property) => at(drawn.case?.index).toHarm?.(drawn, property) ?? null,
     shrink: (drawn, ...rest) => at(drawn.case?.index).shrink(drawn, ...rest),
     exhibit: (drawn, ...rest) => at(drawn.case?.index).exhibit(drawn, ...rest),
   };

@@ -43,6 +43,8 @@ export function withEachFault(
     const candidates = faults.candidates.slice(first, first + FAULTS_OF_RUN);
     const level = { faults: 1, tried: 0, harmed: 0, stopped: 0, planned: candidates.filter(hasFault).length };
     let failed: Failed | null = null;
+    /** One for each property and kind of fault. The first failure may be that of a known bug. */
+    const failures = new Map<string, Failed>();
     const worst = new Map<WorstFault['kind'], WorstFault>();
     for (const candidate of candidates) {
       const branch = faults.play(candidate, reached);
@@ -56,6 +58,8 @@ export function withEachFault(
       if (failure && (harm || failed === null)) failed = { branch, failure, harm };
       if (harm) break;
       const [fault] = candidate.steps;
+      const kind = `${failure?.property} ${fault && verbOf(stepOf({ at: '0s' }, { ...fault }))}`;
+      if (failure && !failures.has(kind)) failures.set(kind, { branch, failure, harm });
       for (const effect of fault === undefined
         ? []
         : effectsOf(stepOf({ at: '0s' }, { ...fault }), branch, faults))
@@ -66,7 +70,12 @@ export function withEachFault(
     }
     level.harmed = Number(failed?.harm !== undefined && level.tried > 0);
     const levels = [{ ...level, ...(worst.size > 0 && { worst: [...worst.values()] }) }];
-    return { ...outcomeOfBranches(counts, failed, runSeed, account), faults: level.tried, levels };
+    const otherFailures = [...failures.values()].slice(1).flatMap((other) => {
+      const own = outcomeOfBranches(counts, other, runSeed, account);
+      return own.failed ? { failure: other.failure, failed: own.failed, account: own.account } : [];
+    });
+    const outcome = outcomeOfBranches(counts, failed, runSeed, account);
+    return { ...outcome, faults: level.tried, levels, otherFailures };
   }
 
   return {

@@ -19,7 +19,8 @@ import { pursue } from '../guided/toHarm.ts';
 import { changed } from '../../scenarios/story/parts.ts';
 import { shrinkStory, withoutClaims } from '../shrink/shrink.ts';
 import { type Drawn, type Exhibit, numberIn, type Outcome, type Subject } from '../subject.ts';
-import { accepting, namedBugs, violatingClaim } from './accepting.ts';
+import { accepting, namedBugs, violatingClaim, withGrace } from './accepting.ts';
+import { answered, type Question, shrunkToCause } from './asking.ts';
 import { hasAddedRequests, onlyOfLoss, withOnly } from './addedWrites.ts';
 import { idleSteps } from './idleSteps.ts';
 import { outcomeOf, shareFor, type StoryOptions, storySubject } from './stories.ts';
@@ -27,11 +28,13 @@ import { tidied } from '../guided/shrinkToHarm.ts';
 import { ifPossible } from '../../sim/data/thrown.ts';
 
 /** Plain data. */
-export interface Added extends StoryOptions {
+export interface Added extends StoryOptions, Pick<Question, 'asked' | 'isChosen'> {
   /** False: the runs differ only in their delays. */
   readonly faults: boolean;
   /** A run continues until its servers are steady. */
   readonly awaitsRecovery: boolean;
+  /** The test expects a failure, and says itself which. No failure is counted under a known bug. */
+  readonly isCanary?: boolean;
   /** What is wrong with a configuration, whatever the runs show. */
   readonly objections?: readonly Entry[];
 }
@@ -100,9 +103,13 @@ export class InvariantSubject implements Subject {
     if (written !== null && (!faults || written.failure !== null))
       return await this.withLaterClaims({ ...written, account: [...written.account, ...objections] });
     const drawn = this.search().draw(seed);
-    const outcome = await this.playAccepting(drawn);
-    const run = outcome.failed ?? outcome.branch ?? drawn;
-    const own = (await this.atLoss(run, outcome)) ?? written ?? (await this.underFaults(run));
+    const shipped = await this.playAccepting(drawn);
+    // The claims judge the run with its known bugs, and to its end.
+    const run = withGrace(shipped.failed ?? shipped.branch ?? drawn, shipped);
+    const own = (await this.atLoss(run, shipped)) ?? written ?? (await this.underFaults(run));
+    const outcome = this.added.isCanary
+      ? shipped
+      : await answered(this.search(), { ...this.added, about: 'claims' }, drawn, shipped);
     const { failure, failed = run } =
       own.failure !== null && (outcome.harm ?? own.harm) === own.harm ? own : outcome;
     // A run counts once for an accepted bug.
@@ -116,7 +123,8 @@ export class InvariantSubject implements Subject {
     const one = this.isViolatedAsWritten(drawn, property) ? { ...drawn, story: this.written() } : drawn;
     const seen = this.knownFailure(one, property);
     if (property === EXPECTED || (seen !== null && isLate(seen))) return null;
-    if (this.added.faults && !this.isClaim(property)) return this.search().shrink(one, property, options);
+    if (this.added.faults && !this.isClaim(property))
+      return shrunkToCause(this.search(), one, property, options);
     if (seen?.finding === undefined || one.kept < one.story.steps.length) {
       const own = { ...options, kept: one.kept, properties: this.claimsFor(one), limits: this.added };
       const lost = hasAddedRequests(one) && shrinkStory(one.story, property, { ...own, harms: LOSS });

@@ -31,6 +31,7 @@ import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
 import { aimedAt } from '../guided/aimedAt.ts';
 import { anyFaults } from '../guided/anyFaults.ts';
 import { withGuidedRuns } from '../guided/guidedRuns.ts';
+import { continuedToHarm } from '../guided/harmAfter.ts';
 import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import { withOtherDelays } from './expectations.ts';
@@ -96,14 +97,19 @@ export function modelSubject(
     const drawn = { seed: story.seed ?? '1', swarm, story };
     const { played, verdict, resolved } = playDrawn(drawn, options, playing, watching?.properties);
     watching?.onEnd(played.run, resolved.run.ensemble);
-    // Without a bug or a setting of the user, each reason not to recover is known.
+    // Without an injected bug or a setting of the user, each reason not to recover is known.
     const isPlain =
       (options.release ?? DEFAULT_RELEASE) === DEFAULT_RELEASE &&
-      (options.settings?.[0] ?? options.variants?.[0]) === undefined &&
-      options.bugs !== 'as-released';
+      (options.settings?.[0] ?? options.variants?.[0]) === undefined;
     if (isPlain && verdict?.kind === 'unrecoverable' && verdict.because.id === 'fuzz.unexplained')
       return outcomeOf(
-        { ...played, account: [...played.account, notRecovered(story, 'account.unexplained')] },
+        {
+          ...played,
+          account: [
+            ...played.account,
+            { ...notRecovered(story, 'account.unexplained'), topic: 'unexplained' },
+          ],
+        },
         verdict,
       );
     return outcomeOf(playing.eventsMax === undefined ? failingAtStorm(played, drawn.seed) : played, verdict);
@@ -201,6 +207,7 @@ export function storySubject(
   const independent: SubjectOfStories = {
     ...ofStories(space),
     idleSteps: () => idle,
+    toHarm: (failed, property) => continuedToHarm(failed, property, space, frame.expected),
     draw: (seed) =>
       drawWithin({ verbs, maxFaults }, seed, (one) => ({
         story: addTo(frame, one, drawsOverlaps ? 'overlap' : 'workload'),
@@ -223,9 +230,10 @@ export function storySubject(
         isOver: (run) => (audit.isOver(run) && !isFull) || audit.isRefused(run),
       });
       watching?.onEnd(judged.run, resolved.run.ensemble);
-      const delayed = isAdapted
-        ? []
-        : unlessAccepted(own, namedBugs(accept), (one) => withOtherDelays(one, story.seed)).filter(isNews);
+      const delayed =
+        isAdapted || drawn.isReplay === true
+          ? []
+          : unlessAccepted(own, namedBugs(accept), (one) => withOtherDelays(one, story.seed)).filter(isNews);
       const goesOn = hasStopped(judged.run) && endsWellWithoutGates(story, frame.story.steps.length);
       const played = {
         ...judged,

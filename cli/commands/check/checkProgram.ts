@@ -3,6 +3,7 @@ import { applySettings } from '../../../scenarios/story/settings.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import { type Account, together, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import type { Subject } from '../../../search/subject.ts';
 import { type Changes, settingsOf, wordsOf } from '../../files/changes.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
@@ -14,6 +15,7 @@ import {
   runRemark,
 } from '../../output/report/record.ts';
 import { acceptedTexts, judgedTexts } from '../../output/report/judgedRuns.ts';
+import { withCommands } from '../../output/report/knownBugs.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
@@ -163,7 +165,8 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
   const { account, failures } = done.evidence;
   totals.runs += done.summary.runs;
   totals.faults += done.summary.faults;
-  accounts.push(account);
+  const seedOf = (run: number) => subject.draw(seedOfCase(runs.seed, run)).story.seed;
+  accounts.push(withCommands(account, (run) => [...again(seedOf(run)), ...limiting]));
   return ended(failures, failures[0]?.seed, failures.length > 0 ? limiting : []);
 }
 
@@ -204,7 +207,7 @@ async function checkInvariant(
   const before = done === asWritten ? null : asWritten;
   const counts = mergeCounts(before?.summary ?? NO_COUNTS, done.summary);
   const steps = done.evidence.account.filter(({ kind }) => kind === 'step');
-  const account = together(steps, before?.evidence.account ?? [], done.evidence.account);
+  const account = withCommands(together(steps, before?.evidence.account ?? [], done.evidence.account), again);
   const [{ digest }, last] = [done.summary, done.reports[0]?.group.first];
   const endedAtUs = last?.failure.atUs ?? 0;
   const cutShort = context.text({ id: 'invariant.cutShort', params: { runs: counts.cutShort } });

@@ -1,7 +1,7 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
 import { say } from '../../../api/message.ts';
 import { resolveScenario } from '../../../api/runs.ts';
-import { badIn } from '../../../scenarios/run/account/account.ts';
+import { badIn, verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Language } from '../../../scenarios/text/language.ts';
 import type { Path } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
@@ -20,7 +20,14 @@ import { fuzzDocument } from './fuzzDocument.ts';
 import { besidesLines, notFoundLines, unrecoveredLines } from '../../search/findOutput.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
-import { briefLines, headingLines, summaryLines, willReport } from '../../search/fuzzOutput.ts';
+import {
+  briefLines,
+  closingLines,
+  headingLines,
+  passedLines,
+  summaryLines,
+  willReport,
+} from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
 import type { About, FailureRecord, Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -165,6 +172,8 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   const reported: FailureRecord[] = [];
   /** The end of a report, which waits for its answers. */
   let waiting: FailureRecord | null = null;
+  /** What the runs have shown. It waits for a failure or a missing verdict, so that the first line agrees with the exit code. */
+  let evidence: readonly string[] = [];
   const onAnswer: Surroundings['onAnswer'] = (row, command) => {
     print(table([row], columns, paint));
     if (command !== null) print([paint.cyan(`  ${oneLine(command)}`)]);
@@ -178,7 +187,15 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     isDetailed: isDetailed || what.isJson,
     onIdle: (sentence: string) => print(wrap(`! ${sentence}`, columns, '  ').map(paint.yellow)),
     async onCounted(summary: Summary) {
-      print(await countedLines(what, summary, layout, context));
+      const verdict = verdictOf([...summary.account, ...(setting.objections ?? [])]);
+      const lines = await countedLines(what, summary, layout, context);
+      const isReportInDetail = isDetailed && setting.find === null && willReport(setting, summary);
+      const hasPassed = verdict === 'passed' && !summary.isInterrupted;
+      print(hasPassed ? passedLines(summary, setting, layout, context) : []);
+      print(besidesLines(setting, summary, layout, context));
+      if (hasPassed || summary.isInterrupted || summary.harmed !== undefined || isReportInDetail)
+        print(lines);
+      else evidence = lines;
     },
     onReport(report: FailureReport) {
       results?.addFailure(report, context);
@@ -217,8 +234,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     badIn(summary.account).some(
       (entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated',
     );
-  // With `--max-faults`, the list of violations does not explain the exit code.
-  const needsReason = setting.options.maxFaults !== undefined && done.reports.length === 0;
+  const needsReason = summary.groups.length === 0;
   const rest = checked.failures.slice(done.reports.length).filter((one) => needsReason || !isListed(one));
   if (!summary.isInterrupted)
     print([
@@ -227,9 +243,11 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
       // Whoever looks for a bug or a harm wants to see it.
       ...((setting.bug ?? setting.find) === null ? acceptLines(checked, layout, context) : []),
     ]);
+  print((evidence[0] ?? '') === '' ? evidence : ['', ...evidence]);
   const notes =
     willReport(setting, summary) && !isDetailed ? briefLines(summary, setting, layout, context) : [];
   if (notes.length > 0) print(['', ...notes]);
+  print(closingLines(checked, summary, setting, layout, context));
   if (results?.hasFailed === false) {
     const command = shellWords(['zablab', 'report', results.shown]);
     print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
@@ -309,7 +327,6 @@ async function countedLines(what: Search, summary: Summary, layout: Layout, cont
     ...(isHarmed ? [] : await splitBrainLines(what, summary, layout, context)),
     ...unrecoveredLines(what, summary, layout, context),
     ...(isHarmed && !isDetailed ? [] : notFoundLines(setting, summary, layout, context)),
-    ...besidesLines(setting, summary, layout, context),
     ...(isDetailed ? summaryLines(summary, setting, columns, context, paint) : []),
     // A report comes first, and the evidence of its search after it.
     ...(isDetailed || willReport(setting, summary) ? [] : briefLines(summary, setting, layout, context)),

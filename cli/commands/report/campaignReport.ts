@@ -18,6 +18,7 @@ import { fullName } from '../../output/propertyText.ts';
 import { placedText, placeOf, problemsOf } from '../../output/report/problems.ts';
 import { markedText } from '../../output/report/causes.ts';
 import { headlinesOf } from '../../output/report/inquiry.ts';
+import { knownBugRows } from '../../output/report/knownBugs.ts';
 import type { FailureRecord, Judged } from '../../output/report/record.ts';
 import { factBlocks } from '../../output/report/text.ts';
 import { heldSummary, resultText } from '../../output/verdicts.ts';
@@ -31,7 +32,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
   const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
   const paragraph = (words: string): string => element('p', {}, escapeMarkup(words));
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
-  const verdicts = verdictsOf({ exercised: results.exercised, groups: violated });
+  const verdicts = verdictsOf({ ...results, groups: violated });
   // The failures of single runs have sections of their own.
   const doubts = problemsOf(checked, context).flatMap((problem) =>
     problem.failure?.run === undefined ? [placedText(checked, problem)] : [],
@@ -56,6 +57,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
       ? [paragraph(text('report.needsPage'))]
       : []),
     ...knownPart(results, context),
+    ...knownBugsPart(results, context),
     ...results.overlaps.flatMap((one) =>
       overlapItems(one.tally, one, one.options, context).map(paragraphPart),
     ),
@@ -132,6 +134,13 @@ function knownPart(results: MergedResults, context: Context): readonly string[] 
     element('p', {}, heading),
     element('ul', {}, items.map((item) => element('li', {}, item)).join('')),
   ];
+}
+
+function knownBugsPart({ account }: MergedResults, context: Context): readonly string[] {
+  const rows = knownBugRows(account, context).map((cells, at) =>
+    element('tr', {}, cells.map((cell) => element(at === 0 ? 'th' : 'td', {}, escapeMarkup(cell))).join('')),
+  );
+  return rows.length === 0 ? [] : [element('table', {}, rows.join(''))];
 }
 
 function paragraphPart({ heading, items }: Paragraph): string {

@@ -3,6 +3,7 @@ import { type Account, badIn, missedIn, together } from '../../../scenarios/run/
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import type { OverlapTally } from '../../../search/overlap/tally.ts';
+import { withFuzzCommands } from '../../output/report/knownBugs.ts';
 import type { Note } from '../../output/report/record.ts';
 import type { Fruitless } from '../../search/findOutput.ts';
 import {
@@ -143,7 +144,8 @@ export class ResultsMerger {
     const campaigns = [...this.campaigns].map(([name, one]) => {
       const lines = one.lines.map((line) => withRepeatingOptions(line, one.link ?? null));
       const account = together(accountOfTally(one.tally), lines[0]?.objections ?? []);
-      return { ...one, lines, name, options: lines[0]?.options ?? [], account };
+      const options = lines[0]?.options ?? [];
+      return { ...one, lines, name, options, account: withFuzzCommands(account, options) };
     });
     const counts = campaigns.reduce((sum, { tally }) => mergeCounts(sum, tally), NO_COUNTS);
     const groups = campaigns

@@ -11,6 +11,7 @@ import { withSteadyEnd } from '../../../scenarios/run/steadyEnd.ts';
 import { storyWarnings } from '../../stories/warnings.ts';
 import { DrawnStories } from '../../../search/arbitraries/drawnStories.ts';
 import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeAlone.ts';
+import { withoutKnownBug } from '../../../search/arbitraries/judgeDrawn.ts';
 import { storyOf } from '../../search/code/invariant.ts';
 import { fastCheck } from './arbitraries.ts';
 import { builtInMeant, claimOfInvariant, isExpectedOf } from './canary.ts';
@@ -87,7 +88,9 @@ export function searchDrawn(
     hasWarned ||= warnings.length > 0;
     report.noteStory(story);
     const names = properties.map((one) => one.name);
-    const judged = judgedWithout(accept, story, properties);
+    const accepted = judgedWithout(accept, story, properties);
+    // A canary says itself which failure it asks about.
+    const judged = violated === false ? withoutKnownBug(accepted, properties) : accepted;
     if (failed === null && judged.failure === null) drawn.add(judged, 'counts');
     if (judged.failure === null)
       return failed === null && judged.isRefused && violated === false ? judged : null;

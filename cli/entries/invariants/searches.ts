@@ -25,6 +25,7 @@ import type { ScenarioWarning } from '../../../scenarios/text/mistakes/scenarioE
 import { overCases } from '../../../search/subjects/cases.ts';
 import { acceptedBugs } from '../../search/acceptOption.ts';
 import { accepting } from '../../../search/subjects/accepting.ts';
+import { asking } from '../../../search/subjects/asking.ts';
 import { tellingLimits } from '../../search/faultOptions.ts';
 
 /** What the search is doing, for the report of an endless loop. */
@@ -81,7 +82,12 @@ function ofStory(invariant: OfClaims, { name, running }: Setting, { io }: Contex
   const claimsIn = (one: typeof story) => stated(name, invariant, one, watching(running)).properties;
   const { runs = RUNS } = invariant;
   const objections = invariant.violated ? [] : objectionsToFiles(stories, story);
-  const added = { ...addedTo(invariant), objections, ...(runs === 1 && { faults: false }) };
+  const added = {
+    ...addedTo(invariant),
+    objections,
+    isCanary: Boolean(invariant.violated),
+    ...(runs === 1 && { faults: false }),
+  };
   const subject = overCases({ story, cases }, (one) => new InvariantSubject(one, claimsIn(one), added));
   // A command counts its runs from 0, and a test from 1. Both do the same runs.
   const draw = (seed: string) =>
@@ -99,7 +105,7 @@ function ofStory(invariant: OfClaims, { name, running }: Setting, { io }: Contex
 }
 
 function ofProgram(
-  { program: main, story, faults = true, maxFaults, until, accept }: OfProgram,
+  { program: main, story, faults = true, maxFaults, until, accept, violated }: OfProgram,
   { path, seed, running }: Setting,
   { io }: Context,
 ): Search {
@@ -113,7 +119,9 @@ function ofProgram(
   let last: ProgramResult | null = null;
   const play: PlayOwn = async (request) => (last = await playOwn(own, request));
   const limits = faults ? { verbs: faults === true ? undefined : faults, maxFaults } : {};
-  const subject = accepting(ownProgramSubject(play, {}, within, limits), acceptedBugs(accept, 'accept'));
+  const [runs, bugs] = [ownProgramSubject(play, {}, within, limits), acceptedBugs(accept, 'accept')];
+  // A canary says itself which failure it asks about.
+  const subject = violated ? accepting(runs, bugs) : asking(runs, { about: 'result', accept: bugs });
   // The first run has no added faults. Nor has any other seed without a slash.
   const plain = (run: number): Drawn => ({
     story: programStory({ seed: run === 1 ? seed : `${seed}-${run}`.replaceAll('/', '-') }, within),

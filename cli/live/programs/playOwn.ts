@@ -47,6 +47,8 @@ export interface PlayRequest {
   /** Replaces the limit of the program. */
   readonly untilUs?: number | null;
   readonly keepsHistory?: boolean;
+  /** The run ends as its program does, whichever property the servers violate. */
+  readonly ignoresViolations?: boolean;
   /** How many of the first steps are the user's, not counting expectations. By default all, unless the seed draws faults. */
   readonly kept?: number;
 }
@@ -138,6 +140,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
       ...(onNews !== undefined && { onNews }),
       ...(kept !== undefined && { kept }),
       isIncomparable: request.purpose === 'shrink',
+      ignoresViolations: request.ignoresViolations ?? false,
       where: () => new Error('where'),
     },
   );

@@ -7,6 +7,7 @@ import type { Language } from '../../../scenarios/text/language.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { reportEntry } from './inquiry.ts';
+import { knownBugEntries } from './knownBugs.ts';
 import { linkOf } from './problems.ts';
 import {
   accountOfAll,
@@ -51,6 +52,7 @@ function checkedEntry(checked: Checked, context: Context) {
     ),
     judged: checked.kind === 'judged' ? judgedRunsOf(checked.account) : [],
     acceptedBugs: acceptedIn(account),
+    knownBugs: knownBugEntries(account),
     warnings: warnings.map((one) => noteEntry(checked, one)),
   };
 }

@@ -2,6 +2,7 @@
 import { say } from '../../../api/message.ts';
 import { type Account, type Entry, isOwnClaim } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
+import { knownBugTexts } from './knownBugs.ts';
 import { recordMessage } from './texts.ts';
 
 /** One run counts for each of its entries. */
@@ -31,7 +32,7 @@ export const limitTexts = (account: Account, { language }: Context): readonly st
     topic === 'limits' && outcome === 'seen' && text ? say(text, language) : [],
   );
 
-/** What narrows a pass: the limits on faults, and the accepted failures. */
+/** What narrows a pass: the limits on faults, the accepted failures, and the known bugs. */
 export function acceptedTexts(account: Account, context: Context): readonly string[] {
   const all = acceptedIn(account);
   const limits = limitTexts(account, context);
@@ -42,7 +43,12 @@ export function acceptedTexts(account: Account, context: Context): readonly stri
     some.some(({ runs }) => runs > 0)
       ? [context.text(recordMessage('record.accepted', { all: some.filter(({ runs }) => runs > 0), claim }))]
       : [];
-  return [...limits, ...textOf(ofClaims, 'violated'), ...textOf(others, hasClaims ? 'held' : null)];
+  return [
+    ...limits,
+    ...textOf(ofClaims, 'violated'),
+    ...textOf(others, hasClaims ? 'held' : null),
+    ...knownBugTexts(account, context),
+  ];
 }
 
 /** Expectations with the same count share a line. @param unnamed - The name of the test or the module, which is not said again. */

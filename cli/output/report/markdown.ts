@@ -3,6 +3,7 @@ import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { summaryOf } from './json.ts';
+import { knownBugRows } from './knownBugs.ts';
 import { errorsOf, linkOf, placedText, repeatOf } from './problems.ts';
 import { accountOfAll, type Checked, countOf, type FailureRecord, isRed, type Report } from './record.ts';
 import { plainDetails } from './text.ts';
@@ -23,9 +24,24 @@ export function markdownReport({ command, checked, summary, notes = [] }: Report
     '',
     `${mark} ${text}`,
     ...(items.length === 0 ? [] : ['', ...items]),
+    ...checked.flatMap((one) => knownBugTable(one, checked.length > 1, context)),
     ...notes.flatMap((line) => ['', line]),
     '',
   ].join('\n');
+}
+
+function knownBugTable(checked: Checked, isNamed: boolean, context: Context): readonly string[] {
+  const [heading, ...rows] = checked.kind === 'judged' ? knownBugRows(checked.account, context) : [];
+  if (heading === undefined) return [];
+  const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  const cellOf = (text: string): string => (text === '' ? '' : code(text).replaceAll('|', '\\|'));
+  return [
+    ...(isNamed ? ['', code(checked.shown)] : []),
+    '',
+    lineOf(heading),
+    lineOf(heading.map(() => '---')),
+    ...rows.map((row) => lineOf(row.map(cellOf))),
+  ];
 }
 
 const MARKS = { passed: '✅', failed: '❌', noVerdict: '❓' } as const;

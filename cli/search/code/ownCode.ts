@@ -21,7 +21,7 @@ import { Stuck, Supervisor } from './supervisor.ts';
 import type { ShrinkOptions, Shrunk } from '../../../search/shrink/shrink.ts';
 import { shrinkInThread } from '../shrinking.ts';
 import { overCases } from '../../../search/subjects/cases.ts';
-import { accepting } from '../../../search/subjects/accepting.ts';
+import { asking } from '../../../search/subjects/asking.ts';
 import { type FaultLimits, isLimited } from '../../../search/faultLimits.ts';
 import { tellingLimits } from '../faultOptions.ts';
 
@@ -46,7 +46,8 @@ export function ownProgramSubject(
       const story = programStory({ ...changes, seed: own }, within, limits);
       return { story, kept: within?.steps.filter((step) => !('expect' in step)).length ?? 1 };
     },
-    play: ({ story, kept }, purpose) => play({ story, kept, purpose, untilUs }),
+    play: ({ story, kept, ignoresViolations = false }, purpose) =>
+      play({ story, kept, purpose, untilUs, ignoresViolations }),
   });
   if (within === undefined) return tellingLimits(subject, limits);
   const withProgram = async () => {
@@ -143,7 +144,7 @@ export class OwnCode {
   async subject(changes: Changes, asked: Partial<Added> = {}, about?: Description): Promise<Subject> {
     const found = about ?? (await this.describe());
     if (found.kind === 'program')
-      return accepting(ownProgramSubject(this.play, changes, undefined, asked), asked.accept);
+      return asking(ownProgramSubject(this.play, changes, undefined, asked), { ...asked, about: 'result' });
     if (found.kind === 'other')
       throw new InputError({ id: 'wrong.programExport', params: { path: this.bundle.shown } });
     const accept = [...new Set([...(found.added.accept ?? []), ...(asked.accept ?? [])])];

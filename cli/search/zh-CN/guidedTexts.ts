@@ -17,8 +17,6 @@ export const chinese: Translation<typeof english> = {
     `没有一次运行发生了限制之内的故障（${chinese['limits.said'](p)}）；请允许其他种类，或增加运行次数`,
   'limits.unused': (p) => `没有一次运行加入了 ${p.kind} 故障`,
   'limits.kind': (p) => `--faults：未知的种类 "${p.word}"；可选 ${p.known.join('、')}`,
-  'limits.other': (p) =>
-    `第 ${p.run} 次运行违反了“${p.property}”，但没有造成所找的危害；给出 --max-faults 时这不算失败`,
   'each.needsStory': () =>
     '--runs all 需要一个故事或 zoo.cfg，例如：zablab fuzz restart.yaml --max-faults 1 --runs all',
   'each.needsOne': () => '只有单一故障可以逐一试完：请给出 --max-faults 1，或给出运行次数',
@@ -65,10 +63,8 @@ export const chinese: Translation<typeof english> = {
   'guided.recovery': (p) =>
     `检查了 ${grouped(p.checked)} 次运行，${grouped(p.recovered)} 次已恢复；详见 --detail`,
   'guided.asked': () => '其他缺陷',
-  'guided.bugs': () => '未修复的缺陷',
-  'guided.openBugs': (p) => `在这些运行中关闭；要带着它们搜索，请加上 ${p.option}`,
   'guided.others': (p) =>
-    `有 ${grouped(p.properties)} 条性质被违反，但没有导致所找的危害。查看其中一条的首次运行：`,
+    `有 ${grouped(p.properties)} 条性质被违反，且不是由本次搜索不予追究的已知缺陷造成的，但没有导致所找的危害。查看其中一条的首次运行：`,
   'guided.other': (p) =>
     `${p.property}：${p.runs === 1 ? `运行 ${p.first}` : `${grouped(p.runs)} 次运行，首次为 ${p.first}`}`,
 };

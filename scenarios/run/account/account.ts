@@ -5,6 +5,7 @@
 import type { LocalText } from '../../text/language.ts';
 import type { Message } from '../../text/message.ts';
 import type { Path } from '../../text/mistakes/scenarioError.ts';
+import { bothSeen, type KnownBugSeen } from './knownBugSeen.ts';
 
 /** `failed`: something bad was seen. `noVerdict`: something that was asked for never happened, or nothing was judged. */
 export type Verdict = 'passed' | 'failed' | 'noVerdict';
@@ -29,7 +30,8 @@ interface Asked {
     | 'otherDelays'
     | 'failedVerb'
     | 'stopped'
-    | 'resumed';
+    | 'resumed'
+    | 'unexplained';
   /** Of `accepted`: the bugs whose fixes prevent the failures that it counts. */
   readonly bugs?: readonly string[];
   /** Of `idleStep` and `otherDelays`: the name of the step or the expectation. */
@@ -42,6 +44,8 @@ interface Asked {
   /** The story as it is written has judged it, too, beside the runs of the search. */
   readonly isAsWritten?: true;
   readonly wait?: Wait;
+  /** The known bug behind the failures that it counts. */
+  readonly known?: KnownBugSeen;
 }
 
 /** Of a `within`: its longest wait by the clock, the excused part of that, and the most that has counted of any wait. */
@@ -128,9 +132,10 @@ export function together(...accounts: readonly Account[]): Account {
       const kept = known === undefined || WEIGHTS[entry.outcome] > WEIGHTS[known.outcome] ? entry : known;
       const runs = (known?.runs ?? 0) + (entry.runs ?? 0);
       const wait = entry.wait ? longer(known?.wait, entry.wait) : known?.wait;
+      const seen = entry.known && { known: bothSeen(known?.known, entry.known) };
       entries.set(
         key,
-        runs > 0 || wait ? { ...kept, ...(runs > 0 && { runs }), ...(wait && { wait }) } : kept,
+        runs > 0 || wait ? { ...kept, ...(runs > 0 && { runs }), ...(wait && { wait }), ...seen } : kept,
       );
     }
   return [...entries.values()];

@@ -1,0 +1,67 @@
+/** The known bugs that a search has met, and that have not failed it. */
+import type { Account } from '../../../scenarios/run/account/account.ts';
+import { type KnownBugRuns, knownBugsIn } from '../../../scenarios/run/account/knownBugRuns.ts';
+import type { Context } from '../../terminal/context.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { padEnd, widthOf } from '../../terminal/width.ts';
+import { knownMessage } from './knownBugTexts.ts';
+
+/** @param words - Those after `zablab` that play one run of the search. @returns The account, whose known bugs have commands. */
+export const withCommands = (account: Account, words: (run: number) => readonly string[]): Account =>
+  account.map((entry) =>
+    typeof entry.known?.run === 'number'
+      ? { ...entry, known: { ...entry.known, command: shellWords(['zablab', ...words(entry.known.run)]) } }
+      : entry,
+  );
+
+/** @param options - The words after `zablab fuzz` that determine the runs. */
+export const withFuzzCommands = (account: Account, options: readonly string[]): Account =>
+  withCommands(account, (run) => ['fuzz', ...options, '--only', String(run)]);
+
+/** For the field `knownBugs` of JSON documents. */
+export const knownBugEntries = (account: Account) =>
+  knownBugsIn(account).map(({ bug, runs, harm, properties, run, command = null }) => ({
+    bug,
+    runs,
+    harm,
+    properties,
+    run,
+    command,
+  }));
+
+/** @returns One line for all of them; nothing if there is none. */
+export function knownBugTexts(account: Account, context: Context): readonly string[] {
+  const all = knownBugsIn(account);
+  return all.length === 0 ? [] : [context.text(knownMessage('known.brief', { all }))];
+}
+
+/** @returns The heading and the rows of their table; nothing if there is none. */
+export function knownBugRows(account: Account, context: Context): readonly (readonly string[])[] {
+  const rowOf = ({ bug, runs, harm, command = '' }: KnownBugRuns): readonly string[] => [
+    oneLine(bug),
+    String(runs),
+    context.text(knownMessage('known.harm', { harm })),
+    oneLine(command),
+  ];
+  const heading = (['known.bug', 'known.runs', 'known.worst', 'known.command'] as const).map((id) =>
+    context.text(knownMessage(id)),
+  );
+  const rows = knownBugsIn(account).map(rowOf);
+  return rows.length === 0 ? [] : [heading, ...rows];
+}
+
+/** Commands are never wrapped, so that they can be copied. */
+export function knownBugLines(account: Account, context: Context): readonly string[] {
+  const rows = knownBugRows(account, context);
+  const widthAt = (column: number): number => Math.max(...rows.map((row) => widthOf(row[column] ?? '')));
+  return rows.map(([bug = '', runs = '', harm = '', command = '']) =>
+    [
+      padEnd(bug, widthAt(0)),
+      ' '.repeat(widthAt(1) - widthOf(runs)) + runs,
+      padEnd(harm, widthAt(2)),
+      command,
+    ]
+      .join('  ')
+      .trimEnd(),
+  );
+}

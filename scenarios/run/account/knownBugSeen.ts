@@ -1,0 +1,27 @@
+import { type HarmName, harmNames } from '../harm/harm.ts';
+
+/** What the runs with one known bug have shown. Plain data. */
+export interface KnownBugSeen {
+  readonly bug: string;
+  /** The gravest one. */
+  readonly harm: HarmName | null;
+  /** The properties that it has violated, in alphabetical order. */
+  readonly properties: readonly string[];
+  /** The number of the first run with that harm. Null: no run of a search shows it by itself. Absent until the search has counted the run. */
+  readonly run?: number | null;
+  /** Shows that run. Only a report has it. */
+  readonly command?: string;
+}
+
+/** The gravest first, and then the runs without a harm. */
+export const rankOf = ({ harm }: KnownBugSeen): number =>
+  harm === null ? harmNames.length : harmNames.indexOf(harm);
+
+/** The result does not depend on the order of the runs. */
+export function bothSeen(one: KnownBugSeen | undefined, other: KnownBugSeen): KnownBugSeen {
+  if (one === undefined) return other;
+  const [worse = one] = [one, other].toSorted(
+    (a, b) => rankOf(a) - rankOf(b) || (a.run ?? Infinity) - (b.run ?? Infinity) || 0,
+  );
+  return { ...worse, properties: [...new Set([...one.properties, ...other.properties])].sort() };
+}

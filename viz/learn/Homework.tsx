@@ -1,6 +1,7 @@
 /** Homework: a case that is drawn from the student's name. It can be played only when it has been answered. */
 import type { JSX } from 'preact';
 import { caseOf, studentKey, TAUGHT } from '../../scenarios/story/homework.ts';
+import { withDefault } from '../../scenarios/story/link/changesIn.ts';
 import { type HandIn, homeworkIn, homeworkParameters, rungs } from '../../scenarios/story/link/handIn.ts';
 import { simulatedText } from '../../scenarios/text/simulated.ts';
 import { Copying } from '../experiment/files/Copying.tsx';
@@ -60,13 +61,8 @@ function Question({ lab, asked }: { readonly lab: Lab; readonly asked: HandIn })
       {text}
     </label>
   );
-  const played = new URLSearchParams({
-    story: ELECTION_STORY,
-    ...settings,
-    view: 'election',
-    at: '0',
-    lang: lab.language.value,
-  });
+  const link = { story: ELECTION_STORY, ...settings, view: 'election', at: '0', lang: lab.language.value };
+  const played = new URLSearchParams(withDefault(Object.entries(link)));
   return (
     <>
       <p>{own.task}</p>

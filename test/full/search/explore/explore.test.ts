@@ -306,7 +306,7 @@ describe('zablab explore', () => {
         '1000',
         ...more,
       ]);
-    expect((await search()).out).toMatch(/within=10s\n.*\ncomplete for this bound/);
+    expect((await search()).out).toMatch(/within=10s · ZooKeeper .*\n.*\ncomplete for this bound/);
     expect((await search('--within', '1h')).code).toBe(3);
     expect((await search('--within', 'soon')).code).toBe(2);
   });

@@ -1,7 +1,7 @@
 /** What a teacher and a class do first: Present with a remote control, and a phone held sideways. */
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
-import { drawn, follow, Opener, shown, WITH_TABLES } from './opener.ts';
+import { drawn, follow, Opener, shown, WITH_TABLES, TODAY } from './opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -63,7 +63,7 @@ it("each screen says once that it has zablab's fixes, unless its run is as shipp
         await follow(page, hash);
         await expect.poll(() => sayings(page), { message: hash }).toBe(1);
       }
-      await follow(page, '#story=grow-at-once&lang=en');
+      await follow(page, `#story=grow-at-once&lang=en&${TODAY}`);
       expect(await page.locator('.simulated').textContent()).toMatch(/^ZooKeeper [\d.]+$/);
     },
     { width: 390, height: 720, isMotionReduced: true },

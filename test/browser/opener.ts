@@ -6,6 +6,7 @@ import { expect } from 'vitest';
 import { launchBrowser } from '../../bench/browser/launch.ts';
 import { type Served, serve } from '../../bench/browser/serve.ts';
 import type { Counters } from '../../viz/state/counters.ts';
+import { DEFAULT_RELEASE } from '../../model/release.ts';
 
 const folder = resolve(import.meta.dirname, '../../dist/page');
 
@@ -18,8 +19,11 @@ export interface OpenOptions extends Pick<BrowserContextOptions, 'forcedColors' 
 type Point = Readonly<Record<'x' | 'y', number>>;
 type Neighbours = readonly [number, number];
 
+/** A link without it has the defaults of 0.6.0, and so another digest than a command or the first screen. */
+export const TODAY = `default=${DEFAULT_RELEASE}`;
+
 /** The first story at its end, with all controls. */
-export const WITH_TABLES = '#story=fresh-five&tables=1';
+export const WITH_TABLES = `#story=fresh-five&tables=1&${TODAY}`;
 
 const newContext = (browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> =>
   browser.newContext({ locale: 'en-US', ...options });

@@ -5,7 +5,7 @@ import { readStory } from '../../api/index.ts';
 import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 import { clockResults } from '../../viz/experiment/clockResults.ts';
-import { articles, cellsOf, sectionNamed } from '../../viz/learn/article/article.ts';
+import { articles, cellsOf, sectionNamed, addressOf } from '../../viz/learn/article/article.ts';
 import { articleHtml } from '../../viz/learn/article/html.ts';
 import { sections } from '../../viz/learn/article/sections.ts';
 import { readAddress, writeAddress } from '../../viz/state/address.ts';
@@ -22,7 +22,7 @@ import { motionFaults, textOf } from './motionFaults.ts';
 import { oneIn } from '../support/amount.ts';
 
 function play(figure: string) {
-  const address = readAddress(figure, '');
+  const address = readAddress(addressOf(figure, {}), '');
   const executed = runStory(requestIn(address));
   const replay = replayOfRun(executed);
   const layers = layerNamesOf('embed', replay.summary, { ...address, staging: null, hasTraffic: false });
@@ -149,7 +149,7 @@ it.each(oneIn(6, sections, 2).map(({ figure }) => figure))(
   (figure) => {
     const { replay, layers } = played(figure);
     expect(motionFaults(replay, { width: 540, height: 460 }, layers)).toEqual([]);
-    const address = readAddress(figure, '');
+    const address = readAddress(addressOf(figure, {}), '');
     expect(readAddress(writeAddress(address), '')).toEqual(address);
   },
 );

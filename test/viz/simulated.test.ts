@@ -15,8 +15,10 @@ import { DEFAULT_STORY, ELECTION_STORY, requestIn } from '../../viz/state/reques
 import type { RunRequest } from '../../viz/trace/protocol.ts';
 import { storyText } from '../../viz/worker/exports.ts';
 import { runStory, storyOfRequest } from '../../viz/worker/runStory.ts';
+import { addressOf } from '../../viz/learn/article/article.ts';
 
-const ofAddress = (address: string): RunRequest => requestIn(readAddress(address, DEFAULT_STORY));
+const ofAddress = (address: string): RunRequest =>
+  requestIn(readAddress(addressOf(address, {}), DEFAULT_STORY));
 const ofText = (text: string): RunRequest => ofAddress(`file=${storyToLink(readStory(text).scenario)}`);
 const modeOf = (request: RunRequest) => bugModeOf(storyOfRequest(request));
 

@@ -3,7 +3,7 @@ import type { FrameLocator, Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { OPENING_FIGURE, sections } from '../../../viz/learn/article/sections.ts';
 import { prepare, violationsHere } from '../../browser/access.ts';
-import { follow, Opener, openMenu, press, shown } from '../../browser/opener.ts';
+import { follow, Opener, openMenu, press, shown, TODAY } from '../../browser/opener.ts';
 import { oneIn } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';
 
@@ -88,7 +88,7 @@ it('the opening runs by itself, unless it is out of sight or paused, and continu
 }, 120_000);
 
 it('the opening begins again by itself, with and without a kill', async () => {
-  await opener.onPage(`#${OPENING_FIGURE}&preset=embed&speed=4`, async (page) => {
+  await opener.onPage(`#${OPENING_FIGURE}&preset=embed&speed=4&${TODAY}`, async (page) => {
     const bar = page.locator('[data-plate="1"] .entry').nth(8);
     for (const state of ['attached', 'detached', 'attached'] as const) await bar.waitFor({ state });
     await press(page, 'Kill server 5');
@@ -320,7 +320,7 @@ it.each([
 
 it('Freeze begins with the frozen leader, whose followers count down, also in a long run', async () => {
   const figure = new URLSearchParams(
-    `${given(sections.find(({ name }) => name === 'clocks')).figure}&preset=embed`,
+    `${given(sections.find(({ name }) => name === 'clocks')).figure}&preset=embed&${TODAY}`,
   );
   for (const [name, value] of Object.entries({ tickTime: '500', initLimit: '1', syncLimit: '1' }))
     figure.set(name, value);

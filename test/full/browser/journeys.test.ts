@@ -29,6 +29,7 @@ import {
   shown,
   tabTo,
   WITH_TABLES,
+  TODAY,
 } from '../../browser/opener.ts';
 
 let opener: Opener;
@@ -204,7 +205,7 @@ describe('playing', () => {
 describe('what is done to a run', () => {
   it('is done by a click, makes a branch with a name, and is undone; a reload brings all of it back', async () => {
     const at = establishedRow();
-    await opener.onPage(`#story=fresh-five&at=${at}&tables=1`, async (page) => {
+    await opener.onPage(`#story=fresh-five&at=${at}&tables=1&${TODAY}`, async (page) => {
       const before = await digestOn(page);
       await page.locator('#picture [data-process="3"]').click();
       await press(page, faults.kill);
@@ -255,7 +256,7 @@ describe('what is done to a run', () => {
   it('can be a partition, made with the keyboard: who has a quorum is what the model says', async () => {
     const at = establishedRow();
     const { quorum } = freshFive.summary.cast;
-    await opener.onPage(`#story=fresh-five&at=${at}`, async (page) => {
+    await opener.onPage(`#story=fresh-five&at=${at}&${TODAY}`, async (page) => {
       await page.keyboard.press('x');
       const sides = { A: [2, 3], B: [1, 4, 5] } as const;
       for (const id of sides.A) await pressByKeyboard(page, english.startOf({ server: id }));
@@ -288,7 +289,7 @@ describe('what is done to a run', () => {
 
   it('is taken back by the Back button of the browser too, and so is another story', async () => {
     const at = establishedRow();
-    await opener.onPage(`#story=fresh-five&at=${at}&sel=s3&tables=1`, async (page) => {
+    await opener.onPage(`#story=fresh-five&at=${at}&sel=s3&tables=1&${TODAY}`, async (page) => {
       const before = await digestOn(page);
       await press(page, faults.pause);
       await addressWith(page, /do=\S+ pause 3/);

@@ -27,6 +27,7 @@ import {
   press,
   rowOn,
   shown,
+  TODAY,
 } from '../../browser/opener.ts';
 
 let opener: Opener;
@@ -140,7 +141,7 @@ describe('a link of another version', () => {
     const [spacing = '', places = ''] = trail.split('-');
     const doctored = `${spacing}-${places.slice(0, 6)}fff${places.slice(9)}`;
     expect(doctored).not.toBe(trail);
-    const hash = `#story=fresh-five&v=0.0.9&digest=0123456789abcdef&trail=${doctored}`;
+    const hash = `#story=fresh-five&${TODAY}&v=0.0.9&digest=0123456789abcdef&trail=${doctored}`;
     await opener.onPage(hash, async (page) => {
       const alert = page.locator('.drift[role="alert"]');
       const divergence = { from: 2 * Number(spacing), to: 3 * Number(spacing) };
@@ -159,9 +160,9 @@ describe('a link of another version', () => {
 it('a link without the key `traffic` shows all traffic if it has a digest; one that the page writes shows what was shown', async () => {
   const { digest } = replayAt('').summary;
   const seen = async (page: Page) => [await rowOn(page), await page.locator('#scrubber').count()];
-  await opener.onPage(`#story=fresh-five&at=150&tables=0&digest=${digest}`, async (page) => {
+  await opener.onPage(`#story=fresh-five&at=150&tables=0&digest=${digest}&${TODAY}`, async (page) => {
     expect(await seen(page)).toEqual([150, 1]);
-    await follow(page, '#story=fresh-five&at=151');
+    await follow(page, `#story=fresh-five&at=151&${TODAY}`);
     await addressWith(page, 'digest=');
     await page.reload();
     await shown(page);
@@ -245,7 +246,7 @@ describe('what means harm', () => {
   }, 180_000);
 
   it('does nothing where it is a number without sense', async () => {
-    await opener.onPage('#story=fresh-five', async (page) => {
+    await opener.onPage(`#story=fresh-five&${TODAY}`, async (page) => {
       const { lastRow, summary } = replayAt('');
       // Where the address says of no row, the cursor stays.
       const odd: Readonly<Record<string, number | null>> = {
@@ -262,7 +263,7 @@ describe('what means harm', () => {
       };
       let at = await rowOn(page);
       for (const [hash, row] of Object.entries(odd)) {
-        await follow(page, `#story=fresh-five&${hash}`);
+        await follow(page, `#story=fresh-five&${TODAY}&${hash}`);
         at = row ?? at;
         expect([await rowOn(page), await digestOn(page)], hash).toEqual([at, summary.digest]);
         expect(await noticeOn(page).count(), hash).toBe(0);
@@ -375,7 +376,7 @@ describe('what means harm', () => {
       await chooseStory(page, 'one-write');
       await addressWith(page, 'story=one-write');
       await shown(page);
-      expect(await digestOn(page)).toBe(replayAt('#story=one-write').summary.digest);
+      expect(await digestOn(page)).toBe(replayAt(`#story=one-write&${TODAY}`).summary.digest);
     });
   });
 });

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { sectionNamed } from '../../../viz/learn/article/article.ts';
-import { captionOn, follow, Opener, pictureOn, press, rowOn } from '../../browser/opener.ts';
+import { captionOn, follow, Opener, pictureOn, press, rowOn, TODAY } from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -81,13 +81,16 @@ it.each([
 ])(
   'in $stop, each message is named by the caption, no texts overlap, and the outcome waits for the arrival',
   async ({ stop, steps, seen }) => {
-    await opener.onPage(`#${sectionNamed(stop, 'en')?.figure.replace(',brief', '')}`, async (page) => {
-      await page.keyboard.press('Home');
-      await opener.pauseClock(page);
-      const motions = [];
-      for (let step = 0; step < steps; step++) motions.push(await watchMotion(page));
-      expect(motions.join('\n')).toMatch(seen);
-    });
+    await opener.onPage(
+      `#${sectionNamed(stop, 'en')?.figure.replace(',brief', '')}&${TODAY}`,
+      async (page) => {
+        await page.keyboard.press('Home');
+        await opener.pauseClock(page);
+        const motions = [];
+        for (let step = 0; step < steps; step++) motions.push(await watchMotion(page));
+        expect(motions.join('\n')).toMatch(seen);
+      },
+    );
   },
 );
 

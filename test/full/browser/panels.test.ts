@@ -17,6 +17,7 @@ import {
   press,
   rowOn,
   shown,
+  TODAY,
 } from '../../browser/opener.ts';
 
 let opener: Opener;
@@ -80,7 +81,7 @@ it('a stale replica shows the old value; a znode that is created by click appear
   const answers = summary.keys.filter(({ id }) => id === 'told.requestAnswered');
   // alice creates, alice writes, bob reads the old value.
   const read = answers[2]?.row ?? 0;
-  await opener.onPage(`#story=stale-read&tab=data&at=${read}`, async (page) => {
+  await opener.onPage(`#story=stale-read&tab=data&at=${read}&${TODAY}`, async (page) => {
     const tree = page.getByRole('treegrid', { name: data.tree });
     const cellsOf = async (name: string) =>
       (await tree.getByRole('row').filter({ hasText: name }).locator('.cell').allInnerTexts()).map(

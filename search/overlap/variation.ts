@@ -14,6 +14,7 @@ import type {
 } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { clientsOf } from '../../scenarios/story/resolve/clients.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { CLIENTS_MAX } from '../../scenarios/story/words/vocabulary.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import type { Drawn } from '../subject.ts';
@@ -41,10 +42,10 @@ const RECONFIG_PERCENT = 30;
 /** The longest session that a server grants by default. */
 const READER_TICKS = 20;
 
-/** Whether the reader waits to the end of the first overlap. A client leaves a silent server after two thirds of its timeout. */
+/** Whether the reader waits to the end of the first overlap. A client leaves a silent server after two thirds of its timeout, half of which may be over. */
 export function isWaitedOut(leaders: Leaders, { tickTime }: EnsembleConfig): boolean {
   const first = leaders.overlaps.find(({ rivals }) => rivals !== null);
-  return first !== undefined && 3 * lengthOf(first, leaders) < 2 * READER_TICKS * tickTime * 1_000;
+  return first !== undefined && 3 * lengthOf(first, leaders) < READER_TICKS * tickTime * 1_000;
 }
 
 /**
@@ -77,12 +78,9 @@ export function variationOf(drawn: Drawn, leaders: Leaders, ensemble: EnsembleCo
     };
     const untilUs = fromUs + lastsUs + 2 * tickUs;
     const story = withClients(drawn.story, plan);
-    // The story of a branch ends at any moment.
-    return {
-      story: drawn.branchOf ? { ...story, until: duration(untilUs) } : story,
-      fromUs: openUs,
-      untilUs,
-    };
+    // The story of a branch ends at any moment, and must have time for the added steps.
+    const endUs = Math.max(micros(story.until ?? '0s'), untilUs + 2 * (tickUs + REQUESTS_US));
+    return { story: drawn.branchOf ? { ...story, until: duration(endUs) } : story, fromUs: openUs, untilUs };
   }
   return null;
 }

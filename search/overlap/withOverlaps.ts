@@ -54,7 +54,11 @@ export const hasOverlaps = (subject: Subject): subject is OverlapSubject => 'ins
 export const withOverlaps = (subject: Subject, options: OverlapOptions = {}): OverlapSubject => ({
   ...subject,
   inspect: (drawn) => inspect(subject, drawn, options),
-  play: (drawn) => mapped(inspect(subject, drawn, options), (inspected) => outcomeOf(inspected, options)),
+  // A replay only asks whether a failure remains. If a variation has failed, it is the story that is replayed.
+  play: (drawn) =>
+    drawn.isReplay === true
+      ? subject.play(drawn)
+      : mapped(inspect(subject, drawn, options), (inspected) => outcomeOf(inspected, options)),
 });
 
 /** A variation may take this many times the events of its run. */

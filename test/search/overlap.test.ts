@@ -29,6 +29,46 @@ it('finds stale reads, two holders and an unanswered write at a leader that is c
   expect(await plain.play(drawn)).toMatchObject({ digest, events, failure });
 });
 
+it('sees two holders in 3.4, where a write at the old leader holds up the pings of all its clients', async () => {
+  const firewall = [1, 2].map((id) => `{ at: 20s, cut: [${id}, 3], port: quorum }`).join();
+  const { subject, drawn } = searchOf(
+    `${firewall}, { at: 20s, restart: [1, 2] }`,
+    'servers: 3, release: 3.4.12',
+  );
+  expect((await subject.play(drawn)).overlap?.variation?.seen).toEqual([
+    'staleRead',
+    'staleAfterSync',
+    'twoHolders',
+    'unansweredWrite',
+  ]);
+});
+
+it('counts a pause of the leader in a guided run, and tries what clients see', async () => {
+  // Without syncs, all first runs of the search are guided.
+  const { story } = searchOf(
+    '{ at: 10s, pause: leader, for: 15s }',
+    'servers: 3, tickTime: 1000, forceSync: false',
+  );
+  const subject = withOverlaps(storySubject(story, { find: 'split-brain', verbs: ['reset'] }));
+  const { guided, overlap } = await subject.play(subject.draw('1/0'));
+  expect(guided?.runs).toBe(1);
+  expect(overlap?.tickTime).toBe(1_000);
+  expect(overlap?.longestUs.established).toBeGreaterThan(9_000_000);
+  expect(overlap?.variation?.tried).toContain('staleRead');
+});
+
+it('keeps the steps of a branch that come after its overlap', async () => {
+  const { subject, drawn } = searchOf('{ at: 10s, pause: 3, for: 12s }, { at: 34s, restart: 1 }');
+  expect((await subject.play({ ...drawn, branchOf: '1/0' })).overlap?.variation?.tried).toContain(
+    'staleRead',
+  );
+});
+
+it('does not count a read as tried while it waits at a paused leader', async () => {
+  const { subject, drawn } = searchOf('{ at: 30s, pause: 3 }, { at: 30s, restart: [1, 2] }');
+  expect((await subject.play(drawn)).overlap?.variation?.tried).toEqual(['twoHolders']);
+});
+
 it('sees no second holder if the old leader steps down before a session can end', async () => {
   const { subject, drawn } = searchOf(CUT, 'servers: 3, syncLimit: 2');
   const variation = (await subject.play(drawn)).overlap?.variation;
@@ -72,6 +112,7 @@ it('sums up runs in any order: the longest overlap, and the first run of each si
     index,
     splitBrain: index === 9 ? 'unknown' : 'none',
     longestUs: { leading },
+    tickTime: 100 * index,
     variation: { events: 1, tried: ['staleRead'], seen: index > 2 ? ['staleRead'] : [] },
   });
   const runs = [runOf(2, 5), runOf(4, 7), runOf(9, 7)];
@@ -81,7 +122,10 @@ it('sums up runs in any order: the longest overlap, and the first run of each si
   );
   expect(tally).toMatchObject({
     withoutSplitBrain: 9,
-    overlaps: { leading: { runs: 3, run: 4, longestUs: 7 }, established: { runs: 0, run: null } },
+    overlaps: {
+      leading: { runs: 3, run: 4, longestUs: 7, tickTime: 400 },
+      established: { runs: 0, run: null, tickTime: null },
+    },
     clients: { staleRead: { runs: 2, tried: 3, run: 4 }, twoHolders: { runs: 0, tried: 0 } },
   });
 });

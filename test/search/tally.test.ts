@@ -44,7 +44,7 @@ const anyRun = fc
       }),
     ),
     convergence: fc.oneof(
-      small.map((tookMs) => ({ kind: 'recoverable', tookMs })),
+      fc.record({ kind: fc.constant('recoverable'), tookMs: small, tickTime: small }),
       fc
         .constantFrom('fuzz.ownFaults', 'account.cutShort')
         .map((id) => ({ kind: 'unrecoverable', because: { id, params: {} } })),
@@ -52,6 +52,7 @@ const anyRun = fc
     guided: fc.option(fc.record({ runs: fc.constant(1), branches: small, loops: small }), { nil: undefined }),
     overlap: fc.record({
       splitBrain: fc.constantFrom('none', 'seen', 'unknown'),
+      tickTime: small,
       longestUs: fc.record({ leading: small }, { requiredKeys: [] }),
     }),
   })

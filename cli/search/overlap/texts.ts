@@ -82,7 +82,7 @@ export const english = {
       p.tried === 0
         ? 'not tried in any run'
         : `tried in ${runs(p.tried)}, seen in ${p.runs === 0 ? 'none' : grouped(p.runs)}`
-    }`,
+    }${p.kind === 'twoHolders' && p.runs === 0 ? '; it needs two leaders that serve for longer than a session timeout' : ''}`,
 
   'overlap.ofRun': () => 'overlaps',
   'overlap.span': (p: { kind: OverlapKind; servers: readonly number[]; fromUs: number; lastedUs: number }) =>

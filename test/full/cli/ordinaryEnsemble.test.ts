@@ -96,16 +96,29 @@ it('names the bug by which the release loses a write, and prints the zoo.cfg onc
   expect(story.match(/tickTime/g)).toHaveLength(1);
 });
 
-it('begins with the reason that there is no split brain, and sees two holders of a lock', async () => {
+it.each([
+  [
+    ' --bugs fixed',
+    /any two quorums have a server in common.* This guarantee can fail if .* No split brain in 10 runs/,
+  ],
+  ['', /^(?!.*allows no).*No split brain in 10 runs.* not ruled out here: .* the bugs ack-outlives-log, /],
+])('says what rules out a split brain%s, and sees two holders of a lock', async (option, answer) => {
   const { code, text } = await inFolder({ 'zoo.cfg': TWO_SITES }).type(
-    'fuzz zoo.cfg --find split-brain --runs 10',
+    `fuzz zoo.cfg --find split-brain --runs 10${option}`,
   );
   expect(code).toBe(0);
-  expect(text).toMatch(
-    /any two quorums have a server in common.* This guarantee can fail if .* No split brain in 10 runs/,
-  );
+  expect(text).toMatch(answer);
+  expect(text).toMatch(/^zoo\.cfg .* tickTime \d+ ms · seed 1 /);
   expect(text).toMatch(/two holders of a lock: tried in \d+ runs?, seen in \d/);
-  expect(text.match(/open bugs.../g)).toEqual(['open bugs on']);
+});
+
+it.each([
+  [{ bugs: 'fixed' }, 200],
+  [{}, 5_000],
+  [{ bugs: 'fixed', release: '3.4.12' }, 5_000],
+])('shortens the search for a split brain only with a proof: %j', async (typed, runs) => {
+  const search = inFolder({ 'zoo.cfg': TWO_SITES }).searchOf('zoo.cfg', { find: 'split-brain', ...typed });
+  expect((await search).setting.runs).toBe(runs);
 });
 
 it.each([
@@ -301,7 +314,7 @@ it.each([
   ['an oracle', cfgOf(...serverLines(1, 2), 'oraclePath=/var/oracle'), ''],
 ])('does not say that all quorums meet with %s', async (_name, cfg, option) => {
   const { text } = await inFolder({ 'zoo.cfg': cfg }).type(
-    `fuzz zoo.cfg --find split-brain --runs 3${option}`,
+    `fuzz zoo.cfg --find split-brain --runs 3 --bugs fixed${option}`,
   );
   expect(text).toContain('runs');
   expect(text).not.toContain('a server in common');

@@ -26,9 +26,7 @@ const answerIn = <Found = Answer>({ out }: { readonly out: string }): Found =>
 it('begins with the answer, leaves no file, and its command shows the stale read', async () => {
   const { type, files } = inFolder();
   const searched = await type(...SEARCH, ...RUNS, '--json');
-  expect(searched.err).toMatch(
-    /^profile .*\nopen bugs switched off\n(?:\d+ of 50 runs .*\n)*\nNo split brain in 50 runs/,
-  );
+  expect(searched.err).toMatch(/^profile .*\n(?:\d+ of 50 runs .*\n)*\nNo split brain in 50 runs/);
   const { command } = answerIn(searched).clients.staleAfterSync;
   expect(searched.err).toContain(command);
   expect(files()).toEqual([]);
@@ -64,4 +62,17 @@ it('reports the failure of a variation, and then does not say that there was no 
   expect(code).toBe(1);
   expect(out).toMatch(/Split brain was not ruled out[^]*answers are current[^]*\/overlap/);
   expect(out).not.toContain('No split brain');
+});
+
+it('keeps the tickTime of each figure in its results', async () => {
+  const { type } = inFolder();
+  const search = [...SEARCH, '--runs', '6', '--set', 'tickTime=700', '--results', 'all.ndjson'];
+  const searched = await type(...search, '--json', '--detail');
+  expect(searched.err.replaceAll(/\s+/g, ' ')).toMatch(
+    /at most \S+ s \(tickTime 700 ms\).* the slowest in \S+ s with tickTime 700 ms/,
+  );
+  const splitBrain = { overlaps: { leading: { tickTime: 700 } } };
+  expect(JSON.parse(searched.out)).toMatchObject({ verdicts: { slowestTickTime: 700 }, splitBrain });
+  const reported = await type('report', 'all.ndjson', '--json');
+  expect(JSON.parse(reported.out)).toMatchObject({ slowestTickTime: 700, splitBrain: [splitBrain] });
 });

@@ -63,7 +63,7 @@ export const chinese: Translation<typeof english> = {
       p.tried === 0
         ? '没有运行尝试过'
         : `尝试了 ${grouped(p.tried)} 次，${p.runs === 0 ? '没有出现' : `出现 ${grouped(p.runs)} 次`}`
-    }`,
+    }${p.kind === 'twoHolders' && p.runs === 0 ? '；这需要两个领导者同时服务的时间超过会话超时' : ''}`,
 
   'overlap.ofRun': () => '重叠',
   'overlap.span': (p) =>

@@ -44,10 +44,10 @@ export const english = {
     mode: 'fixed' | 'as-released';
     names: readonly string[];
     release: string;
-    option: string;
+    option: string | null;
   }) =>
     p.mode === 'fixed'
-      ? `ZooKeeper ${p.release} itself behaves differently here, because of ${list(p.names, 'en')}. To see that, add ${p.option}`
+      ? `ZooKeeper ${p.release} itself behaves differently here, because of ${list(p.names, 'en')}${p.option === null ? '' : `. To see that, add ${p.option}`}`
       : `the outcome depends on ${list(p.names, 'en')}, open in ZooKeeper ${p.release}. To run without ${p.names.length === 1 ? 'it' : 'them'}, add --bugs fixed`,
   'run.bugsUnknown': (p: { mode: 'fixed' | 'as-released' }) =>
     `replays need more events than their limit, so the outcome may depend on a known bug. To compare, add --bugs ${p.mode === 'fixed' ? 'as-released' : 'fixed'}`,

@@ -2,8 +2,9 @@
 import { expect, it } from 'vitest';
 import { given } from '../support/given.ts';
 import { inquire } from '../../search/damage/inquiry.ts';
-import { fixOf } from '../../search/damage/fix.ts';
-import { resolveScenario, storyNamed } from '../../api/index.ts';
+import { fixOf, triedFix } from '../../search/damage/fix.ts';
+import { readStory, resolveScenario, storyNamed } from '../../api/index.ts';
+import { playStory } from '../../scenarios/run/play.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 function damageOfBug(bug: string) {
@@ -37,4 +38,19 @@ it('a lost transaction is marked in both logs', () => {
 
 it('where trees differ, the znode is marked', () => {
   expect(damageOfBug('ZOOKEEPER-3145')).toMatchObject({ marked: ['/: applied, applied'], texts: [2] });
+});
+
+it.each([
+  ['the ensemble', '', 'release'],
+  ['a step', 'release: 3.4.9', 'fixes'],
+])('offers the change that ends the failure, if %s names the old release', (_name, ofStep, key) => {
+  const story = readStory(`{ zablab: 3, until: 60s, network: { latency: 1ms }, disk: { sync: 1ms },
+    ensemble: { servers: 4, observers: [4], release: 3.4.9 },
+    steps: [{ at: 0s, start: all, ${ofStep} }, { at: 100ms, cut: [1, 3] }, { at: 100ms, cut: [2, 3] }] }`).scenario;
+  const scenario = resolveScenario(story);
+  const failure = given(playStory(scenario).failure);
+  const fix = given(fixOf(scenario, inquire(scenario, failure, { depth: 'mistake' }).mistake));
+  expect(Object.keys(triedFix(story, failure, fix).settings)).toEqual([key]);
+  const other = { bug: { ...fix.bug, names: ['ZOOKEEPER-2355'] }, settings: { release: '3.4.10' } };
+  expect(triedFix(story, failure, other).settings).toEqual({});
 });

@@ -171,7 +171,7 @@ const fixOf = ({ request: { value }, explained }: Lab) =>
 
 function FixButton({ lab }: OfLab): JSX.Element | null {
   const [fix, { settings }] = [fixOf(lab), lab.request.value];
-  if (fix === null) return null;
+  if (fix === null || Object.keys(fix.settings).length === 0) return null;
   const before = new URLSearchParams(Object.keys(fix.settings).map((key) => [key, settings[key] ?? '-']));
   const runFixed = (): void => {
     lab.act.compare(`without.${before.toString()}`);

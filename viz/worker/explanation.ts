@@ -9,7 +9,7 @@ import type { Language } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { bugNote, wordsIn } from '../../search/damage/damageView.ts';
-import { fixOf } from '../../search/damage/fix.ts';
+import { fixOf, triedFix } from '../../search/damage/fix.ts';
 import { harmWordsIn, inquire, type Inquiry, isBuiltIn, suspectsOf } from '../../search/damage/inquiry.ts';
 import { EVENTS_MAX } from '../../search/damage/mistake.ts';
 import { storyToPaste } from '../../search/shrink/storyToPaste.ts';
@@ -53,6 +53,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
   // Without an argument, the violation shows best what went wrong before the harm.
   const isFirstSign = !isOwn && argument.length === 0 && seen.every(({ atUs }) => atUs > breach.atUs);
   const { loop } = explanation;
+  const fix = fixOf(scenario, mistake);
   const ends = (language: Language): readonly Cause[] => {
     const at = (row: number, atUs: number, text: string): Cause => ({ kind: 'harm', row, atUs, text });
     const turns =
@@ -116,7 +117,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
     },
     harms: others,
     harm: isBuiltIn(failure) ? (places[0] ?? null) : null,
-    fix: fixOf(scenario, mistake),
+    fix: fix && (story === undefined ? { ...fix, settings: {} } : triedFix(story, failure, fix)),
     reason:
       faults.length > 0
         ? inEachLanguage((language) => wordsIn(language).noBug(faults))

@@ -142,7 +142,7 @@ export const english = {
   heapTooSmall: () =>
     'the server does not start with so small a heap. -Xmx counts bytes: add a unit, as in -Xmx1024m',
   knownBug: (p: Names & { fixed: readonly string[] }) =>
-    `this configuration meets ${list(p.names, 'en')}: after one server is restarted, not all serve as they should. ${p.fixed.length === 0 ? p.names.map((name) => shortBugText(name, 'en')).join('; ') : `Upgrade: it is fixed in ${list(p.fixed, 'en')}`}`,
+    `this configuration meets ${list(p.names, 'en')}: after one server is restarted, not all serve as they should. ${p.fixed.length === 0 ? p.names.map((name) => shortBugText(name, 'en')).join('; ') : `It is fixed in ${list(p.fixed, 'en')}`}`,
   heapOrder: (p: { first: string; most: string }) =>
     `Java does not start: it gets -Xms${p.first}, which is more than its -Xmx${p.most}. Set both`,
   sameName: (p: Names) => `${list(p.names, 'en')} have the same container_name, which Compose refuses`,

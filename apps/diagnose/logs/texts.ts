@@ -94,9 +94,9 @@ export const english = {
     return `${who} led${p.epoch === null ? '' : ` epoch ${p.epoch}`} from ${p.from === null ? `before ${p.clock(p.knownAt)}` : p.clock(p.from)}${p.to === null ? ' on' : ` to ${p.clock(p.to)}${p.isAtLatest === true ? ' at the latest' : ''}`}`;
   },
   rivals: (p: { first: Reign; second: Reign }) =>
-    `servers ${p.first.id} and ${p.second.id} have both led epoch ${p.first.epoch}, which cannot happen in one ensemble that keeps its data`,
+    `servers ${p.first.id} and ${p.second.id} have both led epoch ${p.first.epoch}, which the protocol forbids in one ensemble that keeps its data`,
   'rivals.advice': () =>
-    'Check that these logs are of one ensemble, that all servers have the same list, and that no data directory was emptied',
+    'Check that these logs are of one ensemble, that all servers have the same list, and that no data directory was emptied. Known bugs can cause it, too',
   split: (p: Record<'first' | 'second', Reign> & Record<'one' | 'other', readonly number[]>) =>
     `the lists of servers differ: ${p.first.id} and ${p.second.id} have both led epoch ${p.first.epoch}, with quorums that share no server (${p.one.join(', ')}; ${p.other.join(', ')})`,
   'split.advice': () =>
@@ -241,7 +241,7 @@ export const english = {
   noKnownBug: (p: { name: keyof typeof bugs; release: string }) =>
     `No known bug of ${p.release} explains this: ${bugs[p.name]}`,
   'knownBug.advice': (p: { name: string; fixed: readonly string[] }) =>
-    `Upgrade to ${alternatives(p.fixed, 'en')}, or a later release of that line, for ${p.name}`,
+    `The fix of ${p.name} is in ${alternatives(p.fixed, 'en')}, and in later releases of that line`,
   cited: (p: { said: Texts; basis: 'shown' | 'inferred'; places: string }) =>
     `${p.said.en} (${p.basis}: ${p.places})`,
   disagreeingTitle: () => 'Reconstruction from logs that does not agree with them',

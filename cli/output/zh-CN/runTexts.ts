@@ -36,7 +36,7 @@ export const chinese: Translation<typeof english> = {
   'run.bugs': () => '未修复的缺陷',
   'run.openBugs': (p) =>
     p.mode === 'fixed'
-      ? `真正的 ZooKeeper ${p.release} 在此的行为不同，原因是 ${list(p.names, 'zh-CN')}。加上 ${p.option} 即可看到`
+      ? `真正的 ZooKeeper ${p.release} 在此的行为不同，原因是 ${list(p.names, 'zh-CN')}${p.option === null ? '' : `。加上 ${p.option} 即可看到`}`
       : `结局取决于 ${list(p.names, 'zh-CN')}，ZooKeeper ${p.release} 尚未修复。加上 --bugs fixed 即可排除`,
   'run.bugsUnknown': (p) =>
     `重放所需的事件数超过了上限，结局仍可能取决于某个已知缺陷。加上 --bugs ${p.mode === 'fixed' ? 'as-released' : 'fixed'} 即可对比`,

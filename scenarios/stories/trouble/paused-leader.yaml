@@ -5,14 +5,14 @@ title:
   zh-CN: 领导者睡着了
 asks:
   en: >-
-    3 stops for five seconds, as in a long garbage collection. For a while there are two leaders. Which one can do
-    harm?
-  zh-CN: 3 停顿了五秒，就像一次漫长的垃圾回收。有一阵子出现了两个领导者。哪一个会造成危害？
+    3 stops for five seconds, as in a long garbage collection. For a while there are two leaders. What can the old
+    one still do?
+  zh-CN: 3 停顿了五秒，就像一次漫长的垃圾回收。有一阵子出现了两个领导者。旧的那个还能做什么？
 answer:
   en: >-
-    Neither can: 3 still believes that it leads, but no quorum follows it, so it cannot commit a write. When it finds
-    out, it follows 2.
-  zh-CN: 都不能：3 仍以为自己在领导，但没有法定人数跟随它，所以它无法提交写入。发现之后，它就跟随 2。
+    No quorum follows 3, so it cannot commit a new write. But until it finds out, and follows 2, it can answer reads
+    with old data.
+  zh-CN: 没有法定人数跟随 3，所以它无法提交新的写入。但在发现这一点并跟随 2 之前，它仍可能用旧数据应答读取。
 source: 'Learner, read time-out syncLimit; Leader.lead; zab: a stale leader commits nothing'
 bugs: fixed
 ensemble: { servers: 3, tickTime: 500, clientExpiry: false }

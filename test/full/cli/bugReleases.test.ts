@@ -113,7 +113,7 @@ describe('diagnose', () => {
 
   it('heeds the release that a log names', async () => {
     expect(await printed('diagnose', '3.9.0.log')).toMatch(
-      /4685, fixed in 3.8.5 and 3.9.2.*Upgrade to 3.9.2,/,
+      /4685, fixed in 3.8.5 and 3.9.2.*The fix of ZOOKEEPER-4685 is in 3.9.2,/,
     );
     const spared = await printed('diagnose', '3.9.2.log');
     expect(spared).toContain('No known bug of 3.9.2 explains this');

@@ -107,7 +107,7 @@ export const chinese: Translation<typeof english> = {
   invalid: (p) => `服务器无法启动：${p.why['zh-CN']}`,
   heapTooSmall: () => '堆这么小，服务器无法启动。-Xmx 以字节计：请加上单位，如 -Xmx1024m',
   knownBug: (p) =>
-    `此配置会遇到 ${list(p.names, 'zh-CN')}：重启一台服务器之后，并非所有服务器都正常服务。${p.fixed.length === 0 ? p.names.map((name) => shortBugText(name, 'zh-CN')).join('；') : `请升级：已在 ${list(p.fixed, 'zh-CN')} 中修复`}`,
+    `此配置会遇到 ${list(p.names, 'zh-CN')}：重启一台服务器之后，并非所有服务器都正常服务。${p.fixed.length === 0 ? p.names.map((name) => shortBugText(name, 'zh-CN')).join('；') : `已在 ${list(p.fixed, 'zh-CN')} 中修复`}`,
   heapOrder: (p) => `Java 无法启动：它得到的 -Xms${p.first} 大于 -Xmx${p.most}。请同时设置两者`,
   sameName: (p) => `${p.names.join('、')} 的 container_name 相同，Compose 会拒绝`,
   notDeclared: (p) => `Compose 会拒绝此文件：请把 ${p.name} 加到顶层的 “${p.key}” 中`,

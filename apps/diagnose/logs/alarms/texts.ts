@@ -232,7 +232,7 @@ export const english: AlarmTexts = {
   ],
   ackAfterLoss: [
     'its log writer died when it acknowledged on a closed connection (ZOOKEEPER-4409)',
-    `Upgrade to ${releasesFixing(['ZOOKEEPER-4409']).join(' or ')} or later, for ZOOKEEPER-4409`,
+    `ZOOKEEPER-4409 is fixed in ${releasesFixing(['ZOOKEEPER-4409']).join(', ')} and later releases`,
   ],
   script: [
     'a start script fails',

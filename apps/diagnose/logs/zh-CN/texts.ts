@@ -78,8 +78,9 @@ export const chinese: Translation<typeof english> = {
     return `${who}${p.epoch === null ? '担任领导者' : `领导纪元 ${p.epoch}`}，自 ${p.clock(p.from ?? p.knownAt)}${p.from === null ? ' 之前' : ' '}起${p.to === null ? '' : `，${p.isAtLatest === true ? '最迟' : ''}至 ${p.clock(p.to)}`}`;
   },
   rivals: (p) =>
-    `服务器 ${p.first.id} 和 ${p.second.id} 都领导过纪元 ${p.first.epoch}；在数据未丢失的同一个集群中，这不可能发生`,
-  'rivals.advice': () => '确认这些日志属于同一个集群、所有服务器的列表相同，并且没有数据目录被清空',
+    `服务器 ${p.first.id} 和 ${p.second.id} 都领导过纪元 ${p.first.epoch}；在数据未丢失的同一个集群中，协议不允许这样`,
+  'rivals.advice': () =>
+    '确认这些日志属于同一个集群、所有服务器的列表相同，并且没有数据目录被清空。已知缺陷也可能造成这种情况',
   split: (p) =>
     `服务器列表不一致：${p.first.id} 和 ${p.second.id} 都领导过纪元 ${p.first.epoch}，而两者的法定人数没有共同的服务器（${p.one.join('、')}；${p.other.join('、')}）`,
   'split.advice': () =>
@@ -185,8 +186,7 @@ export const chinese: Translation<typeof english> = {
     '检查其他服务器是否在运行、是否过忙或被隔离。若它们已在服务且可以连通，而它仍在等待，请重启它：旧连接可能已失效',
   knownBug: (p) => `${p.name}，已在 ${list(p.fixed, 'zh-CN')} 中修复：${bugs[p.name]}`,
   noKnownBug: (p) => `${p.release} 的已知缺陷都不能解释这一点：${bugs[p.name]}`,
-  'knownBug.advice': (p) =>
-    `升级到 ${alternatives(p.fixed, 'zh-CN')}（或同一系列的更高版本）以修复 ${p.name}`,
+  'knownBug.advice': (p) => `${alternatives(p.fixed, 'zh-CN')}（及同一系列的更高版本）含有 ${p.name} 的修复`,
   cited: (p) => `${p.said['zh-CN']}（${p.basis === 'shown' ? '日志所示' : '推断'}：${p.places}）`,
   disagreeingTitle: () => '根据日志重建，但与日志不符',
   title: () => '根据日志重建：故障为推断所得，消息为模拟所得',

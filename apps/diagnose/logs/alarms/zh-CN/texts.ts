@@ -160,7 +160,7 @@ export const chinese: AlarmTexts = {
   reconfigRefused: ['拒绝了一次重新配置', '新投票者须有法定人数已启动并同步，且都设置 reconfigEnabled=true'],
   ackAfterLoss: [
     '在已关闭的连接上发送确认时，日志写入线程终止（ZOOKEEPER-4409）',
-    `升级到 ${releasesFixing(['ZOOKEEPER-4409']).join(' 或 ')} 或更高版本，以修复 ZOOKEEPER-4409`,
+    `ZOOKEEPER-4409 已在 ${releasesFixing(['ZOOKEEPER-4409']).join('、')} 及更高版本中修复`,
   ],
   script: ['启动脚本出错', '改正该行指出的问题：路径、引号、权限，或镜像的处理器架构不符'],
   missingFile: [

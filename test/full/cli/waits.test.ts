@@ -74,7 +74,7 @@ it('the search for a split brain', async () => {
   expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toMatchObject({
     runs: 21,
     steps: [6],
-    played: [290, 397_649],
+    played: [294, 401_913],
   });
 });
 

@@ -3,7 +3,7 @@
 const inlineLess = '--max-inlined-bytecode-size-cumulative=200';
 
 /** Maglev, V8's cheaper compiler, bridges the wait. */
-const optimiseLater = '--invocation-count-for-turbofan=60000';
+const optimiseLater = '--invocation-count-for-turbofan=300000';
 
 /** V8 would conclude from some long-lived objects that later ones from the same line live long, too. */
 const noPretenuring = '--no-allocation-site-pretenuring';
@@ -17,9 +17,24 @@ const oneScavenger = '--no-parallel-scavenge';
 /** A new thread would collect often while its young generation grows from 1 MB to this size. */
 const grownYoungGeneration = '--min-semi-space-size=16';
 
+/** Each full collection discards the compiled code that refers to an object of an earlier run. */
+const lateFullCollection = '--initial-old-space-size=200';
+
+/** Most loops have a turn for each server, so a copy of the first turn costs more to compile than it saves. */
+const noLoopPeeling = '--no-maglev-loop-peeling';
+
 const settings = {
   /** Half of the CPU time of a few thousand short runs would go to the compiler. */
-  shortRuns: [optimiseLater, smallHeap, oneScavenger, grownYoungGeneration],
+  shortRuns: [
+    optimiseLater,
+    inlineLess,
+    noLoopPeeling,
+    noPretenuring,
+    smallHeap,
+    oneScavenger,
+    grownYoungGeneration,
+    lateFullCollection,
+  ],
   longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],

@@ -2,7 +2,7 @@
 import { type ModelledRelease, type Release, type ReleaseRules, releases } from './releaseRules.ts';
 
 export { type ModelledRelease, type Release, type ReleaseRules, releases };
-export const DEFAULT_RELEASE: ModelledRelease = '3.10.0';
+export { DEFAULT_RELEASE } from './releaseRules.ts';
 
 const of39: ReleaseRules = {
   name: '3.9.5',

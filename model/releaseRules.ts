@@ -34,6 +34,9 @@ export const releases = [
 ] as const;
 export type ModelledRelease = (typeof releases)[number];
 
+/** The first load of the page needs it without the rules of each release. */
+export const DEFAULT_RELEASE: ModelledRelease = '3.10.0';
+
 /** A published release. The rules of one that is not modelled are derived (`bugs/ownRules.ts`). */
 export type Release = `3.${number}.${number}`;
 

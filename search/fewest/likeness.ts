@@ -59,7 +59,9 @@ export function lookAt({ root, run }: Branch, besides: (id: ProcessId) => string
   const all = root.cast.servers.map((id) => standingOf(states, id));
   const stored = ({ id }: Standing): number => lastOn(states.diskOf(id).durable);
   const answers = answersIn(run);
-  const answered = (run.breachCount === 0 ? [] : answers.toArray(Math.max(0, answers.length - WRITES_MAX))).map(({ write }) => write.zxid);
+  const answered = (
+    run.breachCount === 0 ? [] : answers.toArray(Math.max(0, answers.length - WRITES_MAX))
+  ).map(({ write }) => write.zxid);
   const unstored = all.filter(({ id, logged }) =>
     answered.some((zxid) => zxid <= logged && lacks(states.diskOf(id), zxid)),
   );
@@ -93,9 +95,7 @@ export function lookAt({ root, run }: Branch, besides: (id: ProcessId) => string
   return {
     all,
     marks,
-    isOneBehind: all.some(
-      (one) => votes(one, one.active) && one.logged < lastAnswered,
-    ),
+    isOneBehind: all.some((one) => votes(one, one.active) && one.logged < lastAnswered),
     gap: Math.max(0, ...unstored.map((one) => (stored(one) < one.logged ? 1 : 2))),
     disagreement: ways.filter(Boolean).length,
   };

@@ -124,5 +124,8 @@ function faultsAt(
     of(later + 2, 1.5, { pause: id }),
   ];
   const drawn = others(verbs, ['partition', ...own.map(({ verb }) => verb)]);
-  return [...own.filter(isAllowed), ...drawn.map((verb) => ({ verb, servers, rank: rank + later + 3, rests: 0 }))];
+  return [
+    ...own.filter(isAllowed),
+    ...drawn.map((verb) => ({ verb, servers, rank: rank + later + 3, rests: 0 })),
+  ];
 }

@@ -80,13 +80,12 @@ export const noteworthyIn = (
 
 const compared = (a: number, b: number): number => (a < b ? 0 : a > b ? 2 : 1);
 
-/** @returns One number for some that are less than 8. */
+/** @returns One number for flags and for numbers that are less than 8. Tuned: a flag takes one bit, since a map finds a small integer faster. */
 export function packed(...parts: readonly (number | boolean)[]): number {
   let key = 0;
   for (let index = 0; index < parts.length; index++) {
     const part = parts[index];
-    // Tuned: `Number` is a call for a boolean.
-    key = key * 8 + (typeof part === 'number' ? part : part ? 1 : 0);
+    key = typeof part === 'number' ? key * 8 + part : key * 2 + (part === true ? 1 : 0);
   }
   return key;
 }

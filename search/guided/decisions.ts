@@ -44,12 +44,17 @@ export function decisionIn(
     else if (isWord(value)) way = (way * 31 + numberOf(value)) & 0xffffff;
   }
   const about = fields['from'] ?? fields['learner'] ?? fields['peer'] ?? fields['leader'];
-  const other = ids.find((id) => id === about) ?? process;
+  const other = typeof about === 'number' && ids.includes(about) ? about : process;
   const pending = pendingOf(server)?.quorum;
-  const placeOf = (id: ProcessId): number =>
-    2 * Number(isVoter(server.config.quorum, id)) + Number(pending !== undefined && isVoter(pending, id));
-  return {
-    side: packed(way, pending !== undefined, placeOf(process), placeOf(other)),
-    servers: [process, other],
-  };
+  const { quorum } = server.config;
+  const isPending = pending !== undefined;
+  const side = packed(
+    way,
+    isPending,
+    isVoter(quorum, process),
+    isPending && isVoter(pending, process),
+    isVoter(quorum, other),
+    isPending && isVoter(pending, other),
+  );
+  return { side, servers: [process, other] };
 }

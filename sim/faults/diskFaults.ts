@@ -21,7 +21,7 @@ import {
   type Overlap,
   type Thing,
 } from './fault.ts';
-import { equalValues } from '../data/equalValues.ts';
+import { equalValues, hasFields } from '../data/equalValues.ts';
 import type { Process } from '../kernel/process.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import type { ProcessId } from '../actor.ts';
@@ -140,8 +140,8 @@ function conditionBy(world: AnyWorld, id: ProcessId, fault: DiskFault): Partial<
 
 /** @returns The same disk if that is its condition already. */
 function inCondition<Stored>(disk: Disk<Stored>, changes: Partial<DiskCondition>): Disk<Stored> {
+  if (hasFields(disk.condition, changes)) return disk;
   const { slow, failing, isFull, isLogBroken } = disk.condition;
   const condition = Object.assign({ slow, failing, isFull, isLogBroken }, changes);
-  if (equalValues(condition, disk.condition)) return disk;
   return withCondition(disk, equalValues(condition, HEALTHY) ? HEALTHY : condition);
 }

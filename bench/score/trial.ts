@@ -1,11 +1,8 @@
 /** Searches for one bug, or for a split brain, from one seed, in a process of the pool. */
-import { fixesAfter, releaseMeant, rulesOfFixes } from '../../model/index.ts';
-import { playStory, resolveScenario } from '../../api/runs.ts';
+import { resolveScenario } from '../../api/runs.ts';
 import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
-import { optionsOfBug } from '../../search/fuzz/swarm.ts';
-import type { Drawn, Subject } from '../../search/subject.ts';
 import { scaled } from '../scale.ts';
-import { type Exhibit, defaultSearch, exhibits } from './exhibits.ts';
+import { type Exhibit, defaultSearch, exhibits, searchForBug } from './exhibits.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { SHRINK_ATTEMPTS_MAX } from '../../search/subject.ts';
 
@@ -35,7 +32,7 @@ let isWarm = false;
 
 /** The first runs of a process are slow: the engine compiles what they use. */
 async function warmUp(): Promise<void> {
-  const subject = defaultSearch({});
+  const subject = defaultSearch({ bugs: 'fixed' });
   for (let run = 0; run < WARM_UP_RUNS && !isWarm; run++)
     await subject.play(subject.draw(seedOfCase('warm-up', run)));
   isWarm = true;
@@ -43,16 +40,17 @@ async function warmUp(): Promise<void> {
 
 export async function trial(task: Task): Promise<Trial> {
   const exhibit = exhibits.find(({ name }) => name === task.bug) as Exhibit;
-  const subject = defaultSearch(optionsOfBug(exhibit));
+  const subject = searchForBug(exhibit);
   await warmUp();
   let spentMs = 0;
   let runs = task.from;
   while (runs < task.runsMax && spentMs < (task.cpuMsMax ?? Number.POSITIVE_INFINITY)) {
     const beganMs = cpuMs();
     const drawn = subject.draw(seedOfCase(String(task.seed), runs++));
-    const { failure, failed = drawn } = await subject.play(drawn);
+    const { failure, isLast } = await subject.play(drawn);
     spentMs += cpuMs() - beganMs;
-    if (failure !== null && (await passesWithout(exhibit, subject, failed, failure.property)))
+    // The search ends only at a failure that its bug is behind.
+    if (failure !== null && isLast === true)
       return { ...task, runs, cpuMs: Math.round(spentMs), property: failure.property };
   }
   return { ...task, runs, cpuMs: Math.round(spentMs), property: null };
@@ -77,10 +75,7 @@ export interface SplitTrial extends SplitTask {
 export async function splitTrial(task: SplitTask): Promise<SplitTrial> {
   const exhibit = exhibits.find(({ name }) => name === task.bug);
   const find = 'split-brain';
-  const subject = defaultSearch({
-    find,
-    ...(exhibit === undefined ? { bugs: 'as-released' } : optionsOfBug(exhibit)),
-  });
+  const subject = exhibit === undefined ? defaultSearch({ find }) : searchForBug(exhibit, { find });
   await warmUp();
   const beganMs = cpuMs();
   const spent = () => ({ ...task, cpuMs: Math.round(cpuMs() - beganMs) });
@@ -98,29 +93,3 @@ export async function splitTrial(task: SplitTask): Promise<SplitTrial> {
   }
   return { ...spent(), harms: [], steps: 0 };
 }
-
-/** An old release has other bugs, too. */
-async function passesWithout(
-  bug: Exhibit,
-  subject: Subject,
-  drawn: Drawn,
-  property: string,
-): Promise<boolean> {
-  const { name, others, fixedWith } = bug;
-  const release = releaseMeant(drawn.story.ensemble.release);
-  const fixes = fixesAfter(release).filter((fix) => fix === name || fix === fixedWith);
-  const story = { ...drawn.story, ensemble: { ...drawn.story.ensemble, variants: others } };
-  if (fixes.length === 0 && drawn.branchOf !== undefined)
-    return playStory(resolveScenario(story)).failure === null;
-  if (fixes.length === 0) return (await subject.play({ ...drawn, story })).failure === null;
-  // A story cannot name single fixes, so a program is replayed from its recording.
-  const exhibit = await subject.exhibit(drawn, property);
-  if (exhibit === null || exhibit.failure.own === true) return false;
-  const { run } = resolveScenario({ ...exhibit.story, ensemble: story.ensemble });
-  const ensemble = { ...run.ensemble, rules: rulesOfFixes(fixes, release) };
-  const untilUs = Math.min(run.untilUs, exhibit.failure.atUs + AFTER_US);
-  return playStory({ run: { ...run, ensemble, untilUs } }, { eventsMax: 200_000 }).failure === null;
-}
-
-/** With a fix, the same things may happen later. */
-const AFTER_US = 20_000_000;

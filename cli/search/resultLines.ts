@@ -194,7 +194,10 @@ const [outcome, wait] = [
   is.word('seen', 'missed', 'bad'),
   object({ us: count, excusedUs: count, countedUs: count }),
 ];
-const account = orNull(listOf(object({ kind: text, name: text, outcome }, { wait, bugs: texts })));
+const knownBug = object({ bug: text, harm: orNull(harm), properties: texts }, { run: orNull(count) });
+const account = orNull(
+  listOf(object({ kind: text, name: text, outcome }, { wait, bugs: texts, known: knownBug })),
+);
 const shard = object({ index: count, count: is.integer(0, 1_000) });
 
 const VERSIONED = object({}, { results: count });

@@ -105,7 +105,7 @@ export const ofReconfiguration = {
       'While an observer is being promoted to a voter, a new leader counts it towards the quorum that has stored the history. But the observer has not logged that history, and loses the history when it becomes a voter.',
     isOpen: true,
     profile: 'reconfig',
-    breaks: ['synced', 'leader completeness'],
+    breaks: ['synced', 'leader completeness', 'nothing answered is lost'],
   },
   'proposal-replaces-config': {
     title: 'a proposed configuration replaces a committed one',

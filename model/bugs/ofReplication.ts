@@ -154,7 +154,7 @@ export const ofReplication = {
     sentence:
       'A leader still counts an acknowledgement after the follower has truncated that transaction from its log, so it can commit without a quorum.',
     isOpen: true,
-    breaks: ['kept', 'nothing answered is lost', 'leader completeness'],
+    breaks: ['kept', 'nothing answered is lost', 'leader completeness', 'committed is on a quorum of disks'],
   },
   'ZOOKEEPER-4882': {
     title: 'memory ahead of a log that cannot be written',

@@ -5,17 +5,14 @@ import { knownBugEntry } from '../../scenarios/run/account/knownBugRuns.ts';
 import { ASSERTION, isOwn, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import { harmAfter } from '../guided/harmAfter.ts';
-import { causeOf } from '../subjects/causeOfFailure.ts';
+import { causeWith } from '../subjects/causeOfFailure.ts';
 import { judgeAlone, type JudgedAlone } from './judgeAlone.ts';
 
 /** @returns If a known bug explains the failure, the run that goes on after it. Only the claims and the expectations can fail that. */
 export function withoutKnownBug(judged: JudgedAlone, claims: readonly Property<ZabProcess>[]): JudgedAlone {
   const { story, failure } = judged;
   if (failure === null || (isOwn(failure) && failure.property !== LEADERLESS)) return judged;
-  const replays = causeOf<JudgedAlone>({ story, symptoms: [failure.property] });
-  let next = replays.next();
-  while (next.done !== true) next = replays.next(judgeAlone(next.value, claims));
-  const cause = next.value;
+  const cause = causeWith({ story, symptoms: [failure.property] }, (fixed) => judgeAlone(fixed, claims));
   if (cause.kind === 'new' && cause.replay.failure?.property !== failure.property) return cause.replay;
   if (cause.kind !== 'known') return judged;
   // No run goes on after an assertion of the model.

@@ -1,6 +1,6 @@
 /**
  * The rule of each search: it fails if what the user asks about is violated, or if a failure remains with all known bugs fixed. Any other
- * failure is counted under its known bug (docs/internals/known-bugs-in-searches.md).
+ * failure is counted under its known bug (docs/internals/searches.md#known-bugs).
  */
 import type { Bug } from '../../model/index.ts';
 import { type Account, badIn, isOwnClaim, together } from '../../scenarios/run/account/account.ts';

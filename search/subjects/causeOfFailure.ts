@@ -87,15 +87,30 @@ export function* causeOf<Replay extends Ending>(failing: Failing): Replaying<Cau
   return asked.includes(bug) ? { kind: 'asked', bug } : { kind: 'known', bug, replay };
 }
 
+/** For runs that need no promise. */
+export function causeWith<Replay extends Ending>(
+  failing: Failing,
+  play: (story: Scenario) => Replay,
+): Cause<Replay> {
+  const replays = causeOf<Replay>(failing);
+  let next = replays.next();
+  while (next.done !== true) next = replays.next(play(next.value));
+  return next.value;
+}
+
 /** A bug can be a variant under one name, and part of a release under another. */
 const namesOf = (bugs: readonly string[]): readonly string[] =>
   bugs.flatMap((bug) => [bug, ...(originOf(bug)?.jiraIds ?? []), originOf(bug)?.name ?? bug]);
 
-/** A bug that declares few symptoms shows each of them more often. */
+/** Random runs of the default release meet these more often than the other bugs that break the same properties. Only speed depends on it. */
+const COMMONEST = ['trunc-keeps-next', 'ZOOKEEPER-1549', 'ZOOKEEPER-4882', 'joiner-round-ignored'];
+
+/** First those that break one of these properties, then those that break a related one. */
 function likeliestFirst(bugs: readonly string[], symptoms: readonly string[]): readonly string[] {
   const rankOf = (bug: string): number =>
     breaksOf(bug).some((name) => symptoms.includes(name)) ? 0 : breaksAny(bug, symptoms) ? 1 : 2;
-  return bugs.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const byFrequency = [...COMMONEST.filter((bug) => bugs.includes(bug)), ...others(bugs, COMMONEST)];
+  return byFrequency.sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 interface Suspicion {

@@ -87,7 +87,10 @@ export function modelSubject(
   options: FuzzOptions & FaultLimits,
   playing: CaseOptions = {},
 ): SubjectOfStories {
-  const play = ({ story, swarm }: Drawn, watching?: Parameters<SubjectOfStories['play']>[1]): Outcome => {
+  const play = (
+    { story, swarm, isReplay }: Drawn,
+    watching?: Parameters<SubjectOfStories['play']>[1],
+  ): Outcome => {
     // The story of a branch has no configuration.
     if (swarm === undefined)
       return outcomeOf(
@@ -95,8 +98,14 @@ export function modelSubject(
         null,
       );
     const drawn = { seed: story.seed ?? '1', swarm, story };
-    const { played, verdict, resolved } = playDrawn(drawn, options, playing, watching?.properties);
+    const { played, verdict, resolved } = playDrawn(
+      drawn,
+      options,
+      isReplay ? { ...playing, isIncomparable: true } : playing,
+      watching?.properties,
+    );
     watching?.onEnd(played.run, resolved.run.ensemble);
+    const digest = isReplay ? '' : undefined;
     // Without an injected bug or a setting of the user, each reason not to recover is known.
     const isPlain =
       (options.release ?? DEFAULT_RELEASE) === DEFAULT_RELEASE &&
@@ -111,8 +120,13 @@ export function modelSubject(
           ],
         },
         verdict,
+        digest,
       );
-    return outcomeOf(playing.eventsMax === undefined ? failingAtStorm(played, drawn.seed) : played, verdict);
+    return outcomeOf(
+      playing.eventsMax === undefined ? failingAtStorm(played, drawn.seed) : played,
+      verdict,
+      digest,
+    );
   };
   return {
     shrink: (drawn, property, shrinking) =>

@@ -198,8 +198,10 @@ json:
     expectations.*: [met]
     properties.*: [exercised]
     checked.*: [
-      subject, name, file, verdict, summary, command, judged, failures, missed, warnings, idleSteps, acceptedBugs
+      subject, name, file, verdict, summary, command, judged, failures, missed, warnings, idleSteps, acceptedBugs,
+      knownBugs
     ]
+    checked.*.knownBugs.*: [bug, runs, harm, properties, run, command]
     checked.*.judged.*: [kind, name, runs, wait]
   run idle.yaml:
     expectations.*: [met, unjudged]

@@ -8,6 +8,7 @@ import { GUIDED_EVENTS, modelSpace } from '../../search/guided/modelSpace.ts';
 import { smallEnsemble } from '../../search/guided/smallEnsemble.ts';
 import { withoutClaims } from '../../search/shrink/shrink.ts';
 import type { Subject } from '../../search/subject.ts';
+import { asking, namesOfBug } from '../../search/subjects/asking.ts';
 import { modelSubject } from '../../search/subjects/stories.ts';
 import { type FoundStory, rules, type SearchRequest, type SearchState } from '../trace/searching.ts';
 
@@ -51,7 +52,7 @@ export async function search(
 function subjectOf(name: string): Subject {
   const bug = bugNamed(name);
   if (bug === null) return smallEnsemble(3, []);
-  // In an old release, or without the fixes, the first failure may be that of another bug.
+  // A newcomer should see this bug alone, so the open bugs are fixed, and an old release runs only if the bug needs it.
   const { variants = [] } = optionsOfBug(bug);
   const release = bug.needsRelease && { release: bug.release };
   const options = { profile: 'all', bugs: 'fixed', variants, ...release } as const;
@@ -61,7 +62,7 @@ function subjectOf(name: string): Subject {
     find: undefined,
     share: 'some',
   } as const;
-  return withGuidedRuns(modelSubject(options), guide);
+  return asking(withGuidedRuns(modelSubject(options), guide), { about: 'model', asked: namesOfBug(bug) });
 }
 
 function storyOf({ story, examined }: Found, bug: string): FoundStory {

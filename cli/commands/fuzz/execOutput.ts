@@ -1,6 +1,7 @@
 /** The lines that `fuzz --exec` prints. */
 import { resolveScenario } from '../../../api/runs.ts';
 import { errorsIn } from '../../../search/exec/errorMessage.ts';
+import { knownBugTexts } from '../../output/report/knownBugs.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
 import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';
@@ -104,6 +105,7 @@ export class ExecOutput {
     const entryLine = (entry: ListedEntry): string => `  ${path}:${entry.line}: ${entryText(entry, context)}`;
     this.list(acceptedMessage('accepted.known', { path }), report.known.map(entryLine));
     this.list(acceptedMessage('accepted.gone', { path }), report.notOccurring.map(entryLine));
+    for (const text of knownBugTexts(checked.account, context)) this.paragraph({ en: text, 'zh-CN': text });
     // The account names those of `--do`.
     const triggers = setting.given === null ? unfired.slice(0, UNFIRED_SHOWN) : [];
     this.list(

@@ -7,6 +7,7 @@ import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { keepOutput, openOutput } from '../../files/files.ts';
 import { type InputFile, openFile } from '../../files/inputFile.ts';
 import { holdsOutput, marked, REPORT_MARK } from '../../files/outputKinds.ts';
+import { knownBugLines } from '../../output/report/knownBugs.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -52,6 +53,7 @@ export async function report(
   const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
   const { stdout } = forLines(context, options).io;
   const known = knownLines(results, context);
+  const bugs = knownBugLines(checked.account, context);
   const lines = [
     oneLine(
       context.text(reportMessage('report.written', { runs, found: violated.length, path, isComplete })),
@@ -61,6 +63,7 @@ export async function report(
       one.level === 'warning' ? [oneLine(placedText(checked, one))] : [],
     ),
     ...known.map((line, at) => (at === 0 ? line : `  ${line}`)),
+    ...recordLines(checked, layoutOf(stdout, context), context),
     ...results.overlaps.flatMap((one) =>
       paragraphLines(overlapItems(one.tally, one, one.options, context), layoutOf(stdout, context)),
     ),
@@ -68,7 +71,7 @@ export async function report(
       results.fruitless.map((one) => fruitlessItems(one, context)),
       layoutOf(stdout, context),
     ),
-    ...recordLines(checked, layoutOf(stdout, context), context),
+    ...(bugs.length === 0 ? [] : ['', ...bugs]),
   ];
   stdout.write(`${lines.join('\n')}\n`);
   const whole = { command: 'report', checked: [checked], notes: listNotes(known) };

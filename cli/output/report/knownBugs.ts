@@ -8,11 +8,12 @@ import { knownMessage } from './knownBugTexts.ts';
 
 /** @param words - Those after `zablab` that play one run of the search. @returns The account, whose known bugs have commands. */
 export const withCommands = (account: Account, words: (run: number) => readonly string[]): Account =>
-  account.map((entry) =>
-    typeof entry.known?.run === 'number'
-      ? { ...entry, known: { ...entry.known, command: shellWords(['zablab', ...words(entry.known.run)]) } }
-      : entry,
-  );
+  account.map((entry) => {
+    if (entry.known === undefined) return entry;
+    const { run = null } = entry.known;
+    const command = run === null ? null : shellWords(['zablab', ...words(run)]);
+    return { ...entry, known: { ...entry.known, command } };
+  });
 
 /** @param options - The words after `zablab fuzz` that determine the runs. */
 export const withFuzzCommands = (account: Account, options: readonly string[]): Account =>
@@ -37,11 +38,11 @@ export function knownBugTexts(account: Account, context: Context): readonly stri
 
 /** @returns The heading and the rows of their table; nothing if there is none. */
 export function knownBugRows(account: Account, context: Context): readonly (readonly string[])[] {
-  const rowOf = ({ bug, runs, harm, command = '' }: KnownBugRuns): readonly string[] => [
+  const rowOf = ({ bug, runs, harm, command }: KnownBugRuns): readonly string[] => [
     oneLine(bug),
     String(runs),
     context.text(knownMessage('known.harm', { harm })),
-    oneLine(command),
+    oneLine(command ?? ''),
   ];
   const heading = (['known.bug', 'known.runs', 'known.worst', 'known.command'] as const).map((id) =>
     context.text(knownMessage(id)),

@@ -22,6 +22,7 @@ import {
 import type { CommandRunner, TimeLimit } from './commandRunner.ts';
 import { type Ending, endingsOf, isAlike, type Judging } from './endings.ts';
 import type { Findings, Group } from './findings.ts';
+import { withoutKnownBug } from './knownBugs.ts';
 
 type Steps = readonly AuthoredStep[];
 
@@ -150,7 +151,13 @@ export class CommandSearch {
   }
 
   private async run(steps: Steps): Promise<CommandRun> {
-    const run = await this.setting.runner.run(steps, this.setting.limit);
+    const played = await this.setting.runner.run(steps, this.setting.limit);
+    const [first, ...rest] = played.parts;
+    // Without a fault of the search, the run is as the user has written it.
+    const run: CommandRun =
+      steps.length === 0 || this.setting.areGiven
+        ? played
+        : { ...played, parts: [withoutKnownBug(first), ...rest.map(withoutKnownBug)] };
     this.findings.addServers(run);
     return run;
   }

@@ -10,7 +10,7 @@ export interface KnownBugSeen {
   /** The number of the first run with that harm. Null: no run of a search shows it by itself. Absent until the search has counted the run. */
   readonly run?: number | null;
   /** Shows that run. Only a report has it. */
-  readonly command?: string;
+  readonly command?: string | null;
 }
 
 /** The gravest first, and then the runs without a harm. */

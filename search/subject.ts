@@ -151,8 +151,8 @@ export interface Subject {
   readonly spanFrom?: (run: number) => Span;
   /** @param watching - The run of a program does not follow it. */
   play(drawn: Drawn, watching?: Watching): Outcome | Promise<Outcome>;
-  /** Only of a story of the user. @returns The run with the steps that lead from this violation to a harm, if some are found. */
-  readonly toHarm?: (failed: Drawn, property: string) => Drawn | null;
+  /** Only of a story of the user. @returns The run with the steps that lead from the violation of this bug to a harm, if some are found. */
+  readonly toHarm?: (failed: Drawn, failure: Failure, bug: string) => Drawn | null;
   /** @returns Null if the run does not fail in this way. */
   readonly shrink: (
     drawn: Drawn,

@@ -1,11 +1,14 @@
 /** What a violation in a search costs, if its run goes on. */
+import { safetySteps } from '../../model/safetySteps.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type HarmName, propertyOfHarm, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import { playStory } from '../../scenarios/run/play.ts';
+import { breaksOf } from '../../scenarios/run/symptoms.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { shrinkStory } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import { HARMS } from './branch.ts';
 import { harmsAfter } from './shrinkToHarm.ts';
@@ -15,6 +18,7 @@ import { pursue, type Pursuit } from './toHarm.ts';
 const EVENTS_OF_OWN_STEPS = 1_500;
 /** For continuations with more faults. */
 const EVENTS_OF_PURSUIT = 20_000;
+const SHRINK_ATTEMPTS = 200;
 
 /** @returns The gravest harm that the story does with its own steps. */
 export function harmAfter(story: Scenario, { property, event }: Failure): HarmName | null {
@@ -27,23 +31,31 @@ export function harmAfter(story: Scenario, { property, event }: Failure): HarmNa
   return harmsIn(run)[0]?.name ?? null;
 }
 
-/** @param expected - The properties that the story may violate. @returns The run with the steps that lead to a harm, if some are found. */
+/** Only a bug that breaks a step of the safety argument is worth more faults. */
+const endangersData = (bug: string): boolean => safetySteps.some((step) => breaksOf(bug).includes(step));
+
+/**
+ * @param bug - It is behind the failure.
+ * @param expected - The properties that the story may violate.
+ * @returns The run with the steps that lead to a harm, if some are found.
+ */
 export function continuedToHarm(
   failed: Drawn,
-  property: string,
-  moves: Pursuit['moves'],
-  expected: readonly string[],
+  failure: Failure,
+  bug: string,
+  { moves, expected }: { readonly moves: Pursuit['moves']; readonly expected: readonly string[] },
 ): Drawn | null {
-  const harms = harmsAfter(property).filter((harm) => !expected.includes(ruleAgainst[harm]));
-  if (harms.length === 0) return null;
-  const { reached } = pursue(failed, { property, harms, moves, events: EVENTS_OF_PURSUIT });
-  const branchOf = failed.branchOf ?? failed.story.seed ?? '1';
-  return (
-    reached && {
-      ...failed,
-      story: reached.story,
-      branchOf,
-      cause: { harm: reached.harm, before: failed.story },
-    }
-  );
+  const { story, kept } = failed;
+  const { property } = failure;
+  const isAsked = (harm: HarmName): boolean => !expected.includes(ruleAgainst[harm]);
+  const own = harmAfter(story, failure);
+  if (own !== null && isAsked(own)) return { ...failed, cause: { harm: own, before: story } };
+  const harms = harmsAfter(property).filter(isAsked);
+  if (harms.length === 0 || !endangersData(bug)) return null;
+  // The other added faults and requests would use up the events, and mostly repair the damage.
+  const shrinking = { kept, limits: moves.limits, attemptsMax: SHRINK_ATTEMPTS };
+  const before = shrinkStory(story, property, shrinking)?.story ?? story;
+  const { reached } = pursue({ story: before, kept }, { property, harms, moves, events: EVENTS_OF_PURSUIT });
+  const branchOf = failed.branchOf ?? story.seed ?? '1';
+  return reached && { ...failed, story: reached.story, branchOf, cause: { harm: reached.harm, before } };
 }

@@ -2,12 +2,13 @@
  * The rule of each search: it fails if what the user asks about is violated, or if a failure remains with all known bugs fixed. Any other
  * failure is counted under its known bug (docs/internals/searches.md#known-bugs).
  */
-import type { Bug } from '../../model/index.ts';
+import { type Bug, openBugs } from '../../model/index.ts';
 import { type Account, badIn, isOwnClaim, together } from '../../scenarios/run/account/account.ts';
 import { knownBugEntry } from '../../scenarios/run/account/knownBugRuns.ts';
 import { type Failure, isOwn, LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { needsBug } from '../../scenarios/run/knownBug.ts';
+import { others } from '../../scenarios/story/resolve/fixes.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { harmAfter } from '../guided/harmAfter.ts';
 import { type Drawn, type Outcome, STUCK, type Subject } from '../subject.ts';
@@ -84,7 +85,7 @@ async function answerTo(
     return { ...withoutFailure(played), account: [...passedPart(played), UNDECIDED] };
   if (cause.kind !== 'known') return redOutcome(played, failed, cause, question);
   const { bug, replay } = cause;
-  const later = failure && (await askedLater(subject, question, played, failed));
+  const later = failure && (await askedLater(subject, question, played, failed, bug));
   if (later) return later;
   if (question.isChosen === true) return { ...played, failed: { ...failed, cause: { bug } } };
   const worst = failure && (harm ?? (await harmOfRun(subject, failed, failure)));
@@ -153,7 +154,11 @@ function redOutcome(
 ): Outcome {
   // What remains of the failures of an injected bug is that bug.
   const bug =
-    cause.kind === 'asked' ? cause.bug : asked.find((name) => failed.story.ensemble.variants?.includes(name));
+    cause.kind === 'asked'
+      ? cause.bug
+      : others(asked, cause.kind === 'new' ? openBugs : []).find((name) =>
+          failed.story.ensemble.variants?.includes(name),
+        );
   const ending = endsAtBug === true && bug !== undefined && { isLast: true };
   if (cause.kind === 'none') return { ...played, ...ending };
   const other = cause.kind === 'new' ? cause.replay.outcome : played;
@@ -170,6 +175,7 @@ async function askedLater(
   { about, find, asked }: Question,
   played: Outcome,
   failed: Drawn,
+  bug: string,
 ): Promise<Outcome | null> {
   if (about === 'result') {
     const goesOn = { ...failed, ignoresViolations: true };
@@ -179,7 +185,7 @@ async function askedLater(
   // A search for one harm has continued the run already, and so has one that tries each fault.
   if (about !== 'harms' || (find ?? asked ?? subject.listed) !== undefined || played.failure === null)
     return null;
-  const harmful = subject.toHarm?.(failed, played.failure.property) ?? null;
+  const harmful = subject.toHarm?.(failed, played.failure, bug) ?? null;
   return harmful && { ...played, failed: harmful };
 }
 

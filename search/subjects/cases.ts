@@ -113,7 +113,7 @@ export function overCases(
       }
       return all;
     },
-    toHarm: (drawn, property) => at(drawn.case?.index).toHarm?.(drawn, property) ?? null,
+    toHarm: (drawn, ...rest) => at(drawn.case?.index).toHarm?.(drawn, ...rest) ?? null,
     shrink: (drawn, ...rest) => at(drawn.case?.index).shrink(drawn, ...rest),
     exhibit: (drawn, ...rest) => at(drawn.case?.index).exhibit(drawn, ...rest),
   };

@@ -221,7 +221,7 @@ export function storySubject(
   const independent: SubjectOfStories = {
     ...ofStories(space),
     idleSteps: () => idle,
-    toHarm: (failed, property) => continuedToHarm(failed, property, space, frame.expected),
+    toHarm: (...failing) => continuedToHarm(...failing, { moves: space, expected: frame.expected }),
     draw: (seed) =>
       drawWithin({ verbs, maxFaults }, seed, (one) => ({
         story: addTo(frame, one, drawsOverlaps ? 'overlap' : 'workload'),

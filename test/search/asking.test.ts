@@ -1,12 +1,14 @@
 /** What fails a search, on stored failures in the release as it was shipped. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { always, type Scenario } from '../../api/index.ts';
+import type { Scenario } from '../../api/index.ts';
 import { ownProgramSubject } from '../../cli/search/code/ownCode.ts';
 import { playOwn } from '../../cli/live/programs/playOwn.ts';
 import type { Main } from '../../clients/program/programRun.ts';
 import { together, verdictOf } from '../../scenarios/run/account/account.ts';
 import { inRun, knownBugEntry, knownBugsIn } from '../../scenarios/run/account/knownBugRuns.ts';
+import { always } from '../../scenarios/run/claims/forms.ts';
+import type { EnsembleView } from '../../scenarios/run/ensembleView.ts';
 import { stated } from '../../scenarios/run/claims/stated.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { changed, withEnsemble } from '../../scenarios/story/parts.ts';
@@ -52,16 +54,19 @@ describe('a search without a file', () => {
 
   it('fails for a new mistake', async () => {
     const outcome = await answer(shipped('ack-before-sync', 'ack-before-sync'));
-    expect([outcome.failure?.property, bugsIn(outcome)]).toEqual(['proposals are synced before their ACK', []]);
+    expect([outcome.failure?.property, bugsIn(outcome)]).toEqual([
+      'proposals are synced before their ACK',
+      [],
+    ]);
   });
 
   it('fails for a new mistake that comes after a known bug', async () => {
-    const story = shipped(LOSING, 'half-is-a-quorum');
+    const story = shipped('ZOOKEEPER-4882', 'no-step-down');
     const later = [
-      { at: '20s', kill: 'all' },
-      { at: '21s', start: 1 },
+      { at: '20s', start: 'all' },
+      { at: '40s', isolate: 'leader' },
     ] as const;
-    const longer = { ...story, steps: [...story.steps, ...later], until: '25s' };
+    const longer = { ...story, steps: [...story.steps, ...later], until: '90s' };
     const hidden = model.play({ story: longer, kept: 0 }).failure;
     const { failure, account } = await answer(longer);
     expect(hidden?.property).toMatch(/synced before/);
@@ -117,8 +122,7 @@ describe('a search of a story', () => {
   }
 
   it('continues the violation of a known bug, and fails at its harm', async () => {
-    const whole = shipped(LOSING);
-    const story = { ...whole, steps: whole.steps.slice(0, 3) };
+    const story = shipped('ZOOKEEPER-4882');
     expect(harmsOf(resolveScenario(story))).toEqual([]);
     const { failure, failed } = await searched(story);
     expect(failure).not.toBeNull();
@@ -141,7 +145,7 @@ describe('a search of a story', () => {
 describe('a claim', () => {
   const story = shipped(LOSING);
   const judged = (untilMs: number) => {
-    const claim = always(({ nowMs }) => nowMs < untilMs);
+    const claim = always(({ atMs }: EnsembleView) => atMs < untilMs);
     const { properties } = stated('claim', { claim }, story);
     return withoutKnownBug(judgeAlone(story, properties), properties);
   };
@@ -163,7 +167,11 @@ describe('a claim', () => {
 describe('a search of a program', () => {
   const story = shipped(LOSING);
   const searched = (main: Main) => {
-    const program = { shown: 'own.mjs', placeIn: () => null, load: () => Promise.resolve({ main, untilUs: null }) };
+    const program = {
+      shown: 'own.mjs',
+      placeIn: () => null,
+      load: () => Promise.resolve({ main, untilUs: null }),
+    };
     const subject = ownProgramSubject((request) => playOwn(program, request), {});
     return answer({ ...story, steps: story.steps.slice(0, 3) }, { about: 'result' }, subject);
   };
@@ -178,7 +186,7 @@ describe('a search of a program', () => {
 
   it('counts a known bug, and fails for the result of the program all the same', async () => {
     const sound = await searched(waiting(true));
-    expect([sound.failure, bugsIn(sound)]).toEqual([null, [LOSING]]);
+    expect([sound.failure, bugsIn(sound)]).toEqual([null, ['ZOOKEEPER-4882']]);
     expect((await searched(waiting(false))).failure).toMatchObject({ own: true });
   });
 });

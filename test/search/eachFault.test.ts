@@ -53,7 +53,8 @@ it('looks for each harm, unless --find names one', async () => {
     singleFaults: { harm: expect.stringMatching(/write|data/) as string },
   });
   const one = await searched('early.yaml --faults pause --find outage');
-  expect(one).toMatchObject({ code: 0, found: false, singleFaults: { harm: null } });
+  // No known bug explains the violations of this procedure, so they fail the search without an outage, too.
+  expect(one).toMatchObject({ code: 1, found: false, singleFaults: { harm: null } });
 });
 
 it('follows a procedure that waits, and counts where it stops', async () => {

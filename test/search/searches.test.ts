@@ -10,7 +10,7 @@ const SEEDS = seedsUpTo(5);
 describe.each(['random', 'priorities', 'phases'] as const)('the search %s', (search) => {
   it('breaks nothing, and every run ends with a verdict', () => {
     for (const seed of SEEDS) {
-      const { played, verdict } = fuzzCase({ profile: 'everything', search }, seed);
+      const { played, verdict } = fuzzCase({ profile: 'everything', search, bugs: 'fixed' }, seed);
       expect(played.failure).toBeNull();
       expect(verdict?.kind).toBe('recoverable');
     }

@@ -20,8 +20,8 @@ export const noBadState = {
   damage: 'Server {server} gets a message from {peer} that it cannot handle',
   check: check<Causes>({
     watches: ['protocolViolation', 'newLeaderAckSent', 'committed', ...OF_EXCUSES],
-    init: () => ({ excusable: [], synchronizing: [] }),
-    copy: ({ excusable, synchronizing }) => ({ excusable, synchronizing: synchronizing.slice() }),
+    init: () => ({ excusable: [], mayStayDown: false, synchronizing: [] }),
+    copy: (causes) => ({ ...causes, synchronizing: causes.synchronizing.slice() }),
     observe(causes, seen, states) {
       const { process, row, data } = seen;
       const observation = data as ZabObservation;

@@ -1,6 +1,6 @@
 /** What a write does to the leader's tree is compared with the reference server, whether or not a client reads it. */
 import { equalValues } from '../../sim/data/equalValues.ts';
-import { isAnyOn } from '../bugs/variants.ts';
+import { isAnyInjected } from '../bugs/variants.ts';
 import { znodesOf } from '../server/database/tree.ts';
 import { statOf, type Znode } from '../znodes/tree/znode.ts';
 import type { Checked } from './guards/guard.ts';
@@ -14,7 +14,7 @@ const PATHS_MAX = 20;
 /** @returns A znode that the last transaction has left in another state than the reference server has. The run of a bug goes on to its harm. */
 export function unlikeReference(steps: Steps, { config, database: { tree } }: Checked): string | undefined {
   const last = tree.history.last();
-  const step = last === undefined || isAnyOn(config) ? null : stepAt(steps, last.zxid);
+  const step = last === undefined || isAnyInjected(config) ? null : stepAt(steps, last.zxid);
   if (last?.txn.type !== 'service' || step?.record?.hash !== last.hash) return undefined;
   const { nodes } = znodesOf(tree);
   const { body } = last.txn;

@@ -6,8 +6,9 @@ import type { ZabObservation } from '../server/observation.ts';
 import type { ZabVocabulary } from '../server/vocabulary.ts';
 import { explainsRefusal } from './bootRefusals.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { isBrokenByBug } from './guards/brokenByBugs.ts';
 import type { Of } from './guards/guard.ts';
-import { isAnyOn } from '../bugs/variants.ts';
+import { isAnyInjected } from '../bugs/variants.ts';
 import { diskHindranceOf } from '../../sim/faults/fault.ts';
 import type {
   LeaderLostReason,
@@ -32,6 +33,8 @@ export const OF_EXCUSES = [
 export interface Causes {
   /** The servers whose disks have lost data, or that have an injected bug. */
   excusable: readonly ProcessId[];
+  /** The release has a bug that leaves a disk with which a server does not start. */
+  mayStayDown: boolean;
   /** Of each server that has started: whether it has begun a synchronisation, and has not served since. */
   readonly synchronizing: ByProcess<boolean>;
 }
@@ -44,12 +47,14 @@ export function unfoundedExcuse(
   if (causes.excusable.includes(process)) return null;
   const server = asServer(states.stateOf(process));
   if (kind === 'diskFault' && !hasLostData(data as DiskFault)) return null;
-  if (kind === 'diskFault' || (kind === 'diskLoaded' && server !== null && isAnyOn(server.config))) {
+  if (kind === 'diskFault' || (kind === 'diskLoaded' && server !== null && isAnyInjected(server.config))) {
     causes.excusable = [...causes.excusable, process].sort((a, b) => a - b);
     return null;
   }
+  if (kind === 'diskLoaded' && server !== null && isBrokenByBug(server.config, 'staysDown'))
+    causes.mayStayDown = true;
   if (kind === 'startRefused')
-    return mayRefuse(causes, process, data as Of<typeof kind>, states)
+    return causes.mayStayDown || mayRefuse(causes, process, data as Of<typeof kind>, states)
       ? null
       : { rows: [row], values: { server: process, guard: 'staysDown' } };
   if (kind === 'syncReceived' || kind === 'learnerReady' || kind === 'leaderEstablished')

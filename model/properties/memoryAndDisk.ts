@@ -1,20 +1,21 @@
 /** A failed disk operation must not leave a server with something in memory that a restart would not find. */
 import type { Finding, ProcessStates, SeenObservation } from '../../sim/index.ts';
 import { hasDiskFailed, isFailureUnreported } from '../../sim/replay/lastCall.ts';
-import { isAnyOn } from '../bugs/variants.ts';
+import { isAnyInjected } from '../bugs/variants.ts';
 import { FIRST_VERSION } from '../configuration/configuration.ts';
 import { configFilesOn, keepsFiles } from '../protocol/membership/files.ts';
 import { isEarlier } from '../bugs/affected.ts';
 import { newestSnapshot, snapshotFile, type StoredRecord } from '../server/database/database.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { isSameRecord } from './chain.ts';
+import { isBrokenByBug } from './guards/brokenByBugs.ts';
 import type { Checked } from './guards/guard.ts';
 
 type Contents = ReturnType<ProcessStates<ZabProcess>['diskOf']>['contents'];
 
 /**
  * Called where a server relies on its disk: as it acknowledges, begins to serve, or votes. ZooKeeper has such bugs, and the run of a bug
- * goes on to its harm, so only the default release without bugs is judged.
+ * goes on to its harm, so only the newest releases with their fixes are judged.
  */
 export function unlikeDisk(
   { process, row }: SeenObservation,
@@ -22,8 +23,8 @@ export function unlikeDisk(
 ): Finding | null {
   if (!hasDiskFailed(states, process)) return null;
   const server = asServer(states.stateOf(process));
-  if (server === null || server.damage !== null || isAnyOn(server.config)) return null;
-  if (isEarlier(server.release.name, '3.9.5')) return null;
+  if (server === null || server.damage !== null || isAnyInjected(server.config)) return null;
+  if (isEarlier(server.release.name, '3.9.5') || isBrokenByBug(server.config, 'stored')) return null;
   const { contents } = states.diskOf(process);
   const checks = [hasEpochs, hasLog, hasSnapshot, hasConfiguration, hasTree];
   const part = ['epoch', 'log', 'snapshot', 'configuration', 'tree'][

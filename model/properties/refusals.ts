@@ -1,6 +1,6 @@
 /** What the reference server takes from the servers, and is judged by its reason instead: times, and the refusals of sessions and changes. */
 import type { ProcessStates, SharedMap } from '../../sim/index.ts';
-import { isAnyOn } from '../bugs/variants.ts';
+import { isAnyInjected } from '../bugs/variants.ts';
 import { type Answered, takesZxid } from '../client/outcomes/replies.ts';
 import type { Caller, Requests } from '../client/outcomes/requests.ts';
 import { sentAs } from '../client/outcomes/sent.ts';
@@ -57,7 +57,7 @@ export function judgeExpiry(
 
 /** A reply has the zxid of no known state. That of an earlier leader may have been taken back, and a refusal of the connection has -1. */
 export function judgeZxid({ steps, epoch, config }: Refusing, { error, zxid }: Reply): Judgement {
-  if (config === null || isAnyOn(config)) return null;
+  if (config === null || isAnyInjected(config)) return null;
   const isKept = zxid >= (steps.first()?.zxid ?? Infinity) && epochOf(zxid) >= epoch;
   return isKept || (zxid < 0 && error === 'OK')
     ? { expected: 'the zxid of a transaction', got: String(zxid) }

@@ -9,7 +9,7 @@ import { LogReader } from './logReader.ts';
 import { ServiceReader } from './serviceReader.ts';
 import { HEALTHY } from '../../sim/disk/diskCondition.ts';
 import { isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
-import { isAnyOn } from '../../model/bugs/variants.ts';
+import { isAnyInjected } from '../../model/bugs/variants.ts';
 
 /** Finds what changes. */
 export class FactReader {
@@ -91,7 +91,7 @@ export function factsOf(
 
 /** A sound server counts no strangers. */
 function enoughFor(server: Readonly<Server>): number | undefined {
-  const strangers = isAnyOn(server.config) ? server.config.quorum.voters.map((id) => -id) : [];
+  const strangers = isAnyInjected(server.config) ? server.config.quorum.voters.map((id) => -id) : [];
   return strangers.findIndex((_, last) => isQuorumOf(server, strangers.slice(0, last + 1))) + 1 || undefined;
 }
 

@@ -4,11 +4,12 @@
  */
 import type { PropertyDefinition, SeenObservation } from '../../../sim/index.ts';
 import { type Call, lastCall } from '../../../sim/replay/lastCall.ts';
-import { isAnyOn, isOn, type VariantName } from '../../bugs/variants.ts';
+import { isAnyInjected, isOn, type VariantName } from '../../bugs/variants.ts';
 import type { ZabObservation } from '../../server/observation.ts';
 import { asServer, type Server, type ZabProcess } from '../../server/server.ts';
 import type { ZabVocabulary } from '../../server/vocabulary.ts';
 import { type ByProcess, setFor } from '../byProcess.ts';
+import { isBrokenByBug } from './brokenByBugs.ts';
 import type { GuardName } from './sentences.ts';
 
 export type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
@@ -21,7 +22,7 @@ export type Broken = Readonly<{ guard: GuardName; what?: GuardName; [key: string
 /** `Known` is what the checks remember of one server. The state of the server is that after the event. */
 export interface Guards<Known = never> {
   readonly watches: readonly string[];
-  /** An injected bug replaces a rule on purpose, and its run goes on to the harm. So only runs without bugs are judged, and those with this one. */
+  /** An injected bug replaces a rule on purpose, and its run goes on to the harm. So such a run is judged only if its bug is this one. */
   readonly bug?: VariantName;
   judge(this: void, seen: SeenObservation, server: Checked, call: ZabCall, known?: Known): Broken;
   /** Called after `judge`. */
@@ -60,11 +61,12 @@ export function withGuards(own: Definition, guards: Guards<unknown>): Definition
       const server = asServer(states.stateOf(seen.process));
       const call = lastCall<ZabVocabulary>(states);
       if (server === null || call === undefined) return finding;
-      if (isAnyOn(server.config) && (bug === undefined || !isOn(server.config, bug))) return finding;
+      if (isAnyInjected(server.config) && (bug === undefined || !isOn(server.config, bug))) return finding;
       const before = server.id < ghost.known.length ? ghost.known[server.id] : undefined;
       const broken = judge(seen, server, call, before);
       if (remember !== undefined) setFor(ghost.known, server.id, remember(seen, server, before));
-      return broken === null ? finding : { rows: [seen.row], values: { server: seen.process, ...broken } };
+      if (broken === null || isBrokenByBug(server.config, broken.what ?? broken.guard)) return finding;
+      return { rows: [seen.row], values: { server: seen.process, ...broken } };
     },
   };
 }

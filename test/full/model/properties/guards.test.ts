@@ -1,6 +1,8 @@
 /** Each mistake of `brokenGuards.ts` is noticed by the check of its guard, and reported as any other violation is. */
 import { beforeAll, expect, it } from 'vitest';
-import { guardSentences } from '../../../../model/properties/guards/sentences.ts';
+import { openBugs, variantsNamed } from '../../../../model/bugs/variants.ts';
+import { isBrokenByBug } from '../../../../model/properties/guards/brokenByBugs.ts';
+import { type GuardName, guardSentences } from '../../../../model/properties/guards/sentences.ts';
 import type * as play from '../../../../scenarios/run/play.ts';
 import type * as resolve from '../../../../scenarios/story/resolve/resolve.ts';
 import type * as causes from '../../../../search/damage/causes.ts';
@@ -13,7 +15,9 @@ import { rareGuards } from '../../../model/properties/rareGuards.ts';
 import { owedReplies } from '../../../model/properties/owedReplies.ts';
 
 let built: typeof play & typeof resolve & typeof causes & typeof inquiry & typeof stories;
-const table = [...brokenGuards, ...rareGuards, ...owedReplies];
+const table = [...brokenGuards, ...rareGuards, ...owedReplies].map(
+  ([story, mistakes]) => [{ bugs: 'fixed', ...story } as typeof rejoin, mistakes] as const,
+);
 const all = table.flatMap(([story, mistakes]) =>
   Object.entries(mistakes).map(([name, [guard, ...rule]]) => ({ name, guard, rule, story })),
 );
@@ -55,6 +59,18 @@ it.each(all.filter(({ guard }) => guard === 'throws'))('$name', ({ name, story }
 
 it.each(all.filter(({ guard }) => guard !== 'throws'))('$name', ({ name, guard, story }) => {
   expect(violationsIn(story, name)).toContain(guard);
+});
+
+it('a release as it was shipped is judged by each guard that none of its bugs breaks', () => {
+  const shipped = { variants: variantsNamed(openBugs) };
+  const judged = all.filter(
+    ({ guard }) => guard in guardSentences && !isBrokenByBug(shipped, guard as GuardName),
+  );
+  const noticed = judged.filter(({ name, guard, story }) =>
+    violationsIn({ ...story, bugs: 'as-released' }, name).includes(guard),
+  );
+  // A mistake may also be one in a condition of its guard that a bug breaks, or in the fix of a bug.
+  expect(new Set(noticed.map(({ guard }) => guard))).toEqual(new Set(judged.map(({ guard }) => guard)));
 });
 
 it('each guard has a mistake', () => {

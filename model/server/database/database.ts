@@ -16,7 +16,7 @@ import {
   maxCommittedLog,
 } from './committedLog.ts';
 import type { LogRecord } from './record.ts';
-import { applyToTree, emptyTree, type Tree, withTransaction } from './tree.ts';
+import { applyToTree, emptyTree, isSameTree, type Tree, withTransaction } from './tree.ts';
 import { isOn, type Variants } from '../../bugs/variants.ts';
 
 export interface Database {
@@ -135,10 +135,62 @@ export function replayed(
   rules: ApplyRules,
   first = firstBeyond,
 ): Database {
+  const from = first(log, database.lastProcessedZxid);
+  // The last records differ from one load to the next. And a server changes its own database in place when it forgets.
+  const until = (log.length - RELOAD_STEP) & -RELOAD_STEP;
+  if (until - from < RELOAD_STEP || !isEmptyCommittedLog(database.committedLog))
+    return appliedBetween(database, log, [from, log.length], rules);
+  const reload = { before: database, log, from, until, rules: applyKeyOf(rules) };
+  const known = reloads.findLast((earlier) => beginsWith(reload, earlier));
+  const after = appliedBetween(known?.after ?? database, log, [known?.until ?? from, until], rules);
+  if (known?.until !== until && reloads.push({ ...reload, after }) > RELOADS_MAX) reloads.shift();
+  return appliedBetween(after, log, [until, log.length], rules);
+}
+
+function appliedBetween(
+  database: Database,
+  log: SharedLog<StoredRecord>,
+  [from, until]: readonly [number, number],
+  rules: ApplyRules,
+): Database {
   let next = database;
-  for (let index = first(log, database.lastProcessedZxid); index < log.length; index++)
+  for (let index = from; index < until; index++)
     next = applied(next, (log.at(index) as StoredRecord).record, rules);
   return next;
+}
+
+/** A part of a long log, applied to a database. */
+interface Reload {
+  readonly before: Database;
+  readonly log: SharedLog<StoredRecord>;
+  readonly from: number;
+  readonly until: number;
+  readonly rules: string;
+}
+
+const RELOAD_STEP = 64;
+const RELOADS_MAX = 4;
+
+/** The last long loads of all servers. One whose disk is full loads the same log hundreds of times. It is not state: forgetting changes nothing. */
+const reloads: (Reload & { readonly after: Database })[] = [];
+
+/** All that `applied` reads of a server. */
+const applyKeyOf = ({ release, config }: ApplyRules): string =>
+  [
+    release.findsOrphans && isOn(config, 'child-lost-in-replay'),
+    isOn(config, 'ZOOKEEPER-3125'),
+    release.gapsRefused,
+    config.commitLogCount + release.committedLogExtra,
+  ].join();
+
+function beginsWith({ before, log, from, until, rules }: Reload, earlier: Reload): boolean {
+  const [tree, other] = [before.tree, earlier.before.tree];
+  if (earlier.from !== from || earlier.until > until || earlier.rules !== rules) return false;
+  if (before.lastProcessedZxid !== earlier.before.lastProcessedZxid) return false;
+  if (tree.isLoaded || other.isLoaded ? tree !== other : !isSameTree(tree, other)) return false;
+  for (let index = from; index < earlier.until; index++)
+    if (log.at(index)?.record !== earlier.log.at(index)?.record) return false;
+  return true;
 }
 
 /**

@@ -68,7 +68,7 @@ export function applyToTree(tree: Tree, record: LogRecord): Tree {
 }
 
 /** Their hashes stand for all they hold, here as in the digest. */
-const isSameTree = (a: Tree, b: Tree): boolean =>
+export const isSameTree = (a: Tree, b: Tree): boolean =>
   a === b ||
   (a.history.length === b.history.length &&
     isSameHash(a.historyHash, b.historyHash) &&

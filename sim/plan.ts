@@ -167,6 +167,27 @@ export class PlanProgress {
     return progress.sorted(outline.timed);
   }
 
+  /**
+   * @param plan - It has each step of this one that has begun, as the same object and after the same step. Its other steps before `nowUs`
+   *   are left out.
+   * @returns The progress of a run that follows that plan from here on.
+   */
+  continuedIn(plan: Plan<unknown>, nowUs: number): PlanProgress {
+    const places = new Map(this.outline.plan.map((step, index) => [step, index]));
+    const next = PlanProgress.begin(plan);
+    const { counts } = next;
+    const keys = Object.keys(counts) as (keyof Counts)[];
+    for (const [index, step] of plan.entries()) {
+      const place = places.get(step);
+      if (place !== undefined) for (const key of keys) counts[key][index] = this.counts[key][place] as number;
+      else if ((counts.dueUs[index] as number) <= nowUs) counts.dueUs[index] = NEVER;
+    }
+    const due = [...plan.keys()].filter((index) => counts.dueUs[index] !== NEVER);
+    const timed = due.filter((index) => plan[index]?.moment.kind === 'at');
+    const armed = due.filter((index) => plan[index]?.moment.kind !== 'at');
+    return new PlanProgress({ ...next.outline, timed }, counts, armed).sorted(timed);
+  }
+
   stepHappened(index: number, nowUs: number): void {
     const { plan } = this.outline;
     const { left, taken, takenUs } = this.ownCounts();

@@ -16,6 +16,11 @@ export interface Budget {
   readonly ofOneReplay?: number;
   /** Set when a replay has no answer for lack of events. The report must say so. */
   hasRunOut?: true;
+  /** The replays of blame watch all of these properties, so that one replay answers for each of them. */
+  readonly shared?: {
+    readonly names: readonly string[];
+    readonly plays: Map<string, Played & { readonly steps: unknown }>;
+  };
 }
 
 export interface Replayed {
@@ -74,7 +79,7 @@ const NOT_PLAYED: Replayed = { fails: null, events: 0, isCutShort: true };
 
 export const replayed = ({ run, isCutShort }: Omit<Played, 'failure'>, fails: boolean | null): Replayed => ({
   fails,
-  events: run.world.eventCount,
+  events: run.world.eventCount - run.resumedAt,
   isCutShort,
 });
 
@@ -97,7 +102,7 @@ export const failing =
 
 /** Unlike `playStory`, it continues after any violation. @returns Whether the run has reached that time. */
 export function reaches(run: ZabRun, untilUs: number, eventsMax: number): boolean {
-  while (run.step(untilUs)) if (run.world.eventCount > eventsMax) return false;
+  while (run.step(untilUs)) if (run.world.eventCount - run.resumedAt > eventsMax) return false;
   run.advance(untilUs);
   return !run.isCutShort;
 }

@@ -6,13 +6,13 @@ import type { Fault } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { faultsBehind } from '../story/resolve/resolveSteps.ts';
 import { verbsViolating } from '../story/verbs/faults.ts';
-import { checkingOnly } from './checkingOnly.ts';
-import { failureOf, LEADERLESS } from './failure.ts';
+import type { Failure } from './failure.ts';
 import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
 import { breaksAny, isStall, likeliestLast, symptomsIn, violatedIn } from './symptoms.ts';
-import type { SafetyStep } from '../../model/safetySteps.ts';
+import { resumable } from './longRuns.ts';
+import { type Effects, graceEndUs, showing, withGrace } from './replays.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import {
   allReleasesOf,
@@ -30,32 +30,27 @@ import {
   enough,
   EVENTS_AHEAD,
   experiment,
-  forOutage,
   needed,
   OTHER_DELAYS,
-  type Replay,
-  replayed,
 } from './experiment.ts';
 
 /** Longer runs take too long to try some twenty fixes. */
 const EVENTS_MAX = 300_000;
 
-/** For all replays that look for the bugs of one failure. An old release takes a few hundred. */
-export const budgetOfBlame = (): Budget => ({ events: 10_000_000, ofOneReplay: EVENTS_MAX });
+/**
+ * For all replays that look for the bugs of one failure. An old release takes a few hundred.
+ *
+ * @param names - The properties whose bugs will be looked for, if there are several.
+ */
+export const budgetOfBlame = (names: readonly string[] = []): Budget => ({
+  events: 10_000_000,
+  ofOneReplay: EVENTS_MAX,
+  shared: { names, plays: new Map() },
+});
 
 type Story = ResolvedScenario['run'];
 
-/** What a story does, and a bug must explain. */
-export interface Effects {
-  /** A violated property, or harms as `propertyOfHarm` names them. */
-  readonly names: readonly string[];
-  /** The time of the last of them. */
-  readonly atUs: number;
-  /** The false step of the first, if that is a harm to data. */
-  readonly step?: SafetyStep | null | undefined;
-  /** Bugs that are behind another effect of the story. They are tried first. */
-  readonly likely?: readonly string[] | undefined;
-}
+export { type Effects, graceEndUs };
 
 /** Bugs that are behind some effects together. */
 export interface Blamed {
@@ -88,6 +83,18 @@ export function knownBugWithin(
   return blamed && knownOf(blamed);
 }
 
+/** @returns The story with saved states if its failure comes late, for all replays that look into that failure. */
+export function forBlame(
+  run: Story,
+  { property, atUs, event }: Pick<Failure, 'property' | 'atUs' | 'event'>,
+): Story {
+  const effects = { names: [property], atUs };
+  const method = { replay: showing(effects), budget: { events: Infinity, ofOneReplay: event + EVENTS_MAX } };
+  return resumable(run, { property, event }, (story) =>
+    experiment(withGrace(story, effects), (same) => same, method),
+  );
+}
+
 /** @returns Null unless all of them are bugs of the release. */
 export function knownOf({ variants, fixed }: Blamed): KnownBug | null {
   if (!variants.every((name) => openBugs.some((open) => open === name))) return null;
@@ -105,7 +112,7 @@ interface Suspected {
 
 /** @returns A function that says whether the effects remain if the story has the bugs of another. No set of bugs is played twice. */
 function askingAbout(run: Story, effects: Effects, budget: Budget) {
-  const [known, method] = [new Map<string, Answer>(), { replay: showing(effects), budget }];
+  const [known, method] = [new Map<string, Answer>(), { replay: showing(effects, budget), budget }];
   return ({ ensemble }: Story): Answer => {
     const key = JSON.stringify([ensemble.bugs, ensemble.variants, ensemble.rules]);
     const answer = known.get(key) ?? experiment(run, (story) => ({ ...story, ensemble }), method);
@@ -148,7 +155,7 @@ export function confirmed(
   const failed = (played ?? play(run, effect)).run;
   const symptoms = symptomsIn(failed, effect, effects.step);
   const staysAway = (names: readonly string[]): boolean => {
-    const [fixed, method] = [withFixOf({ names }, run), { replay: showing(effects), budget }];
+    const [fixed, method] = [withFixOf({ names }, run), { replay: showing(effects, budget), budget }];
     return (
       experiment(fixed, (same) => same, method) === 'gone' &&
       DELAYS_OF_BLAME.every((change) => experiment(fixed, change, method) !== 'remains')
@@ -249,32 +256,6 @@ export function effectsOf({ variants }: Blamed, run: Story, { names, atUs }: Eff
   );
 }
 
-/** A fix that only delays an effect by this much, or by a quarter, has not prevented it. */
-const GRACE_US = 2_000_000;
-
-export const graceEndUs = ({ names, atUs }: Effects): number =>
-  names.includes(LEADERLESS) ? 0 : atUs + Math.max(GRACE_US, Math.ceil(atUs / 4));
-
-const withGrace = (run: Story, effects: Effects): Story => ({
-  ...run,
-  untilUs: Math.max(run.untilUs, graceEndUs(effects)),
-});
-
-/** Looks for one of the effects. Its answer is `unknown` if the run ends too early, or an assertion of the model fails. */
-const showing =
-  (effects: Effects): Replay<Story> =>
-  (story, eventsMax) => {
-    const { names } = effects;
-    const watched = others(names, [LEADERLESS]);
-    const options = names.includes(LEADERLESS)
-      ? forOutage(watched)
-      : { ...(names.length === 1 && { property: names[0] as string }), parts: checkingOnly(watched) };
-    const { run, failure, isCutShort } = playStory({ run: story }, { ...options, eventsMax });
-    const isShown = names.some((name) => name === failure?.property || failureOf(run, name) !== null);
-    const isEarly = names.includes(LEADERLESS) || run.world.nowUs < graceEndUs(effects);
-    return replayed({ run, isCutShort: isCutShort && isEarly }, isShown || (failure === null ? false : null));
-  };
-
 /**
  * A fix changes the timing, and so may by chance prevent what a lost disk has caused. Therefore other delays are tried, too.
  *
@@ -294,7 +275,7 @@ export function verbsBehind(run: Story, property: string, budget = budgetOfBlame
   );
   if (verbs.length === 0) return [];
   const sound = withFixes(switchedOff(run, variantsIn(run)), fixesIn(run));
-  const method = { replay: showing({ names: [property], atUs: sound.untilUs }), budget };
+  const method = { replay: showing({ names: [property], atUs: sound.untilUs }, budget), budget };
   const changes = [(story: Story) => story, ...OTHER_DELAYS.slice(0, OTHER_DELAYS.length / 3)];
   const showingIt = changes.find((change) => experiment(sound, change, method) === 'remains');
   if (showingIt === undefined) return [];
@@ -333,7 +314,7 @@ export function isBehind(bug: KnownBug, run: Story, effects: Effects, budget: Bu
 /** @returns Whether the effects need this bug, in a story that has no other bugs than those of its release. It takes at most two runs. */
 export function needsBug(name: string, run: Story, effects: Effects): boolean {
   if (fixesIn(run).length === 0) return true;
-  const longer = { ...run, untilUs: Math.max(effects.atUs, graceEndUs(effects)) };
+  const longer = { ...run, untilUs: Math.max(effects.atUs, graceEndUs(effects, run)) };
   const answerFor = askingAbout(longer, effects, budgetOfBlame());
   return (
     answerFor(withFixOf({ names: [name] }, longer)) === 'gone' &&
@@ -366,7 +347,7 @@ function fixedBugBehind(run: Story, effects: Effects, budget: Budget): KnownBug 
   if (name !== undefined) return fixedBug([name], run);
   if (candidates.length > 0) {
     // The story needs several. Those that only shape its timing are not needed with other delays.
-    const method = { replay: showing(effects), budget };
+    const method = { replay: showing(effects, budget), budget };
     const held = candidates.map(
       (one) =>
         OTHER_DELAYS.filter((change) => experiment(withFixes(run, [one]), change, method) === 'gone').length,

@@ -7,11 +7,13 @@ import { configurationOf } from '../../model/configuration/configuration.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
 import { switchedOff } from '../story/resolve/fixes.ts';
-import { type Budget, experiment, needed, reaches, type Replay, replayed } from './experiment.ts';
+import { type Budget, enough, experiment, needed, reaches, type Replay, replayed } from './experiment.ts';
 import { propertyOfHarm } from './harm/harm.ts';
-import { budgetOfBlame, isBehind, knownBugWithin } from './knownBug.ts';
+import { budgetOfBlame, forBlame, isBehind, knownBugWithin } from './knownBug.ts';
 import { byResult } from './propertyResults.ts';
-import { AS_WRITTEN, beginRun } from './run.ts';
+import { AS_WRITTEN } from './run.ts';
+import { graceEndUs } from './replays.ts';
+import { beginOrResume } from './savedStates.ts';
 import { factsOf, type KnownBug, type RunFacts, type RunResult } from './runResult.ts';
 import { withEndOf } from './steadyEnd.ts';
 
@@ -22,25 +24,44 @@ const EVENTS_TIMES = 3;
 const EVENTS_MIN = 15_000;
 
 /** A leader with a quorum commits nothing until the end. The story goes on for longer than a recovery may take, because a slow one is no stall. */
-function bugOfStall(run: RunDescription, { outages, leader, endedAtUs }: RunResult): KnownBug | null {
+function bugOfStall(run: RunDescription, { outages, leader, endedAtUs, events }: RunResult): KnownBug | null {
   if (leader === null || !outages.some((one) => one.untilUs === null && !one.endsWithoutQuorum)) return null;
   const untilUs = endedAtUs + 1_500 * recoveryBoundMs(configurationOf(run.ensemble));
-  return knownBugWithin(budgetOfBlame(), { ...run, untilUs }, propertyOfHarm('outage'));
+  const property = propertyOfHarm('outage');
+  return knownBugWithin(
+    budgetOfBlame(),
+    forBlame({ ...run, untilUs }, { property, atUs: untilUs, event: events }),
+    property,
+  );
 }
+
+const violationsOf = ({ properties, endedAtUs, events }: RunResult) =>
+  byResult(properties).violated.map(({ name, found }) => ({
+    property: name,
+    atUs: found?.atUs ?? endedAtUs,
+    event: found?.event ?? events,
+  }));
 
 /** @returns The result with the known bug behind each violation that has one, or behind an outage that does not end. */
 export function withKnownBugs(scenario: ResolvedScenario, result: RunResult): RunResult {
-  const [knownBugs, budget] = [new Map<string, KnownBug>(), budgetOfBlame()];
-  for (const { name, found } of byResult(result.properties).violated) {
-    const effects = { names: [name], atUs: found?.atUs ?? result.endedAtUs };
+  const violations = violationsOf(result);
+  const [knownBugs, budget] = [
+    new Map<string, KnownBug>(),
+    budgetOfBlame(violations.map(({ property }) => property)),
+  ];
+  const [first] = violations.toSorted((a, b) => a.event - b.event);
+  const saved = first === undefined ? scenario.run : forBlame(scenario.run, first);
+  const graceEndsUs = violations.map(({ property, atUs }) => graceEndUs({ names: [property], atUs }, saved));
+  // With one end, the replays for one property serve all.
+  const run = { ...saved, untilUs: Math.max(saved.untilUs, ...graceEndsUs) };
+  for (const { property: name, atUs } of violations) {
+    const effects = { names: [name], atUs };
     // One bug often violates several properties, and trying it takes two runs instead of dozens.
-    const earlier = [...new Set(knownBugs.values())].find((bug) =>
-      isBehind(bug, scenario.run, effects, budget),
-    );
-    const bug = earlier ?? knownBugWithin(budget, scenario.run, name);
+    const earlier = [...new Set(knownBugs.values())].find((bug) => isBehind(bug, run, effects, budget));
+    const bug = earlier ?? knownBugWithin(budget, run, name);
     if (bug !== null) knownBugs.set(name, bug);
   }
-  const ofStall = byResult(result.properties).violated.length === 0 && bugOfStall(scenario.run, result);
+  const ofStall = violations.length === 0 && bugOfStall(scenario.run, result);
   if (ofStall) knownBugs.set(propertyOfHarm('outage'), ofStall);
   return {
     ...result,
@@ -59,9 +80,15 @@ export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunR
     events: result.events > EVENTS_MAX ? 0 : budgetOfBlame().events,
     ofOneReplay: Math.max(EVENTS_TIMES * result.events, EVENTS_MIN),
   };
+  // The replays of blame have shown that the story ends otherwise with the fixes of these.
+  const named = Object.values(result.knownBugs ?? {}).flatMap(({ names }) => names);
+  const blamed = openBugs.filter(
+    (bug) => named.includes(bug) && !scenario.run.ensemble.variants.includes(bug),
+  );
   const bugs = {
     mode: scenario.run.ensemble.bugs ?? 'fixed',
-    outcomeDependsOn: mayMatter(scenario, result) ? openBugsBehind(scenario, result, budget) : [],
+    outcomeDependsOn:
+      blamed.length > 0 || !mayMatter(scenario, result) ? blamed : openBugsBehind(scenario, result, budget),
   };
   return { ...result, bugs, ...(budget.hasRunOut && { budgetRanOut: true }) };
 }
@@ -93,15 +120,8 @@ function openBugsBehind(
   const [released, method] = [inMode('as-released')(run), differingFrom(outcomes[isReleased ? 1 : 0])];
   const areEnough = (names: readonly string[]): boolean =>
     names.length > 0 && experiment(released, (story) => switchedOff(story, names), method) === 'gone';
-  // Where the fix of either of two would do, the one that is behind a violation is named.
-  const named = Object.values(result.knownBugs ?? {}).flatMap(({ names }) => names);
-  const suspects = openBugs
-    .filter((bug) => !run.ensemble.variants.includes(bug))
-    .toSorted((a, b) => Number(named.includes(a)) - Number(named.includes(b)));
-  // The likeliest one alone, then two, then four.
-  let count = 1;
-  while (count < suspects.length && !areEnough(suspects.slice(-count))) count *= 2;
-  const behind = needed(suspects.slice(-count), areEnough);
+  const suspects = openBugs.filter((bug) => !run.ensemble.variants.includes(bug));
+  const behind = needed(enough(suspects, areEnough) as readonly VariantName[], areEnough);
   // A bug whose replay was cut short has not been shown to matter.
   return budget.hasRunOut ? [] : behind;
 }
@@ -110,7 +130,7 @@ function openBugsBehind(
 const ending =
   (scenario: ResolvedScenario, fails: (facts: RunFacts) => boolean): Replay<RunDescription> =>
   (story, eventsMax) => {
-    const run = beginRun({ run: story }, AS_WRITTEN);
+    const run = beginOrResume(story, AS_WRITTEN);
     const ended = reaches(run, story.untilUs, eventsMax) && withEndOf({ ...scenario, run: story }, run);
     const isOver = ended && reaches(run, ended.run.untilUs, eventsMax);
     return replayed({ run, isCutShort: !isOver }, isOver && fails(factsOf(ended, run)));

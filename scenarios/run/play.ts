@@ -2,7 +2,7 @@
 import { AssertionError } from '../../sim/index.ts';
 import { tick } from '../../sim/tick.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
-import { beginRun } from './run.ts';
+import { beginOrResume } from './savedStates.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
 import { ASSERTION, type Failure, failureOf, LEADERLESS, serverToReturn, STOPPED } from './failure.ts';
 import { leaderlessAfter, leaderlessIn } from './account/leaderless.ts';
@@ -24,7 +24,7 @@ export interface PlayOptions {
   readonly isOver?: (run: ZabRun) => boolean;
   /** Virtual microseconds between two calls of `isOver`. */
   readonly everyUs?: number;
-  /** Ends a run after this many events; 5,000,000 by default. */
+  /** Ends a run after this many events since its start or its saved state; 5,000,000 by default. */
   readonly eventsMax?: number;
   /** After the end, an ensemble without a leader gets this many events to elect one; 200,000 by default. */
   readonly eventsAhead?: number;
@@ -34,6 +34,8 @@ export interface PlayOptions {
   readonly expected?: readonly string[];
   /** Parts of the run that do not come from its description. */
   readonly parts?: RunParts;
+  /** An earlier play of the same story, which has stopped at another property or at the end. It goes on in place. */
+  readonly earlier?: ZabRun | undefined;
 }
 
 export interface Played {
@@ -50,7 +52,9 @@ const EVERY_US = 1_000_000;
 export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
   const { property, isOver, everyUs = EVERY_US, eventsMax = EVENTS_MAX, parts = {} } = options;
   const wanted = property === undefined ? [] : [property, ...(options.harms ?? []).map(propertyOfHarm)];
-  const run = beginRun(scenario, { stopsLoops: property === LEADERLESS, ...withMonitors(parts, wanted) });
+  const run =
+    options.earlier ??
+    beginOrResume(scenario.run, { stopsLoops: property === LEADERLESS, ...withMonitors(parts, wanted) });
   const { untilUs } = scenario.run;
   const failed = (): Failure | null =>
     property === STOPPED
@@ -59,9 +63,16 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
         ? failureOfAll(run, wanted)
         : failureOf(run, property, options.expected);
   let breaches = 0;
-  let limit = eventsMax;
+  let limit = run.resumedAt + eventsMax;
+  const known = options.earlier && failed();
+  if (known) return { run, failure: known, isCutShort: false };
+  const { nowUs } = run.world;
   try {
-    for (let atUs = 0; atUs < untilUs && !run.isCutShort;) {
+    // A play that has stopped in the last instant of a span has not finished that span.
+    for (
+      let atUs = Math.max(0, Math.ceil(nowUs / everyUs) - 1) * everyUs;
+      atUs < untilUs && !run.isCutShort;
+    ) {
       atUs = Math.min(atUs + everyUs, untilUs);
       while (run.step(atUs)) {
         if (run.breachCount > breaches) {

@@ -4,7 +4,7 @@
 import { breachesOf, EXPECTED, type Failure, STOPPED } from '../../scenarios/run/failure.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import { STUCK } from '../subject.ts';
-import { budgetOfBlame, knownBugWithin } from '../../scenarios/run/knownBug.ts';
+import { budgetOfBlame, forBlame, knownBugWithin } from '../../scenarios/run/knownBug.ts';
 import type { Capsule } from '../capsule/capsule.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import { beginReplay, type Replay, replayCapsule } from '../capsule/replay.ts';
@@ -53,7 +53,9 @@ export function knownBugOf(
   budget = budgetOfBlame(),
 ): KnownBug | null {
   const story = failure.own === true ? null : shrinkable();
-  return story === null ? null : knownBugWithin(budget, resolveScenario(story).run, failure.property);
+  return story === null
+    ? null
+    : knownBugWithin(budget, forBlame(resolveScenario(story).run, failure), failure.property);
 }
 
 /** @returns The same for a capsule that has been replayed; null if it no longer fails. */

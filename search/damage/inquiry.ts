@@ -8,6 +8,7 @@ import {
   confirmed,
   type Effects,
   effectsOf,
+  forBlame,
   graceEndUs,
   namesOf,
   verbsBehind,
@@ -117,9 +118,11 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     return { ...rest, harms: null, explanation: { ...explanation, servers: values } };
   }
   const { begin, depth = 'all', isBrief = false } = asked;
-  const { run } = scenario;
-  const isPlayable = failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(run, failure));
-  const seen = isPlayable ? harmsFor(scenario, failure, asked.harm) : null;
+  const isPlayable =
+    failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(scenario.run, failure));
+  const run =
+    isPlayable && depth !== 'causes' && isBuiltIn(failure) ? forBlame(scenario.run, failure) : scenario.run;
+  const seen = isPlayable ? harmsFor({ ...scenario, run }, failure, asked.harm) : null;
   const argument = argumentOf(() => beginRun(scenario, UNWATCHED), seen ?? []);
   const isTried = isPlayable && depth !== 'causes';
   const violation = isTried && isBuiltIn(failure) ? failure : null;
@@ -149,7 +152,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const isByTheRules = mistake === null && !('guard' in retraced.values);
   const procedure =
     isWhole && isByTheRules && faults.length === 0
-      ? procedureBehind(scenario, worst, cures.length > 0 ? [] : needs, effects.step)
+      ? procedureBehind({ ...scenario, run }, worst, cures.length > 0 ? [] : needs, effects.step)
       : null;
   const damage = damageOf(scenario, failure, retraced);
   return {
@@ -164,7 +167,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     seen: seen ?? [],
     argument,
     damage,
-    outage: isHarmless ? longestOutage(scenario, EVENTS_MAX) : undefined,
+    outage: isHarmless ? longestOutage({ run }, EVENTS_MAX) : undefined,
     mistake:
       mistake && violation && ofHarms.length > 0 ? withViolation(mistake, run, violation, budget) : mistake,
     knownBug: violation === null ? (asked.knownBug ?? null) : (mistake?.known ?? null),
@@ -230,7 +233,7 @@ export function allHarmsOf(scenario: ResolvedScenario): readonly HarmSeen[] {
 }
 
 const endingAfter = (run: RunDescription, { property, atUs }: Failure): RunDescription =>
-  property === LEADERLESS ? run : { ...run, untilUs: graceEndUs({ names: [property], atUs }) };
+  property === LEADERLESS ? run : { ...run, untilUs: graceEndUs({ names: [property], atUs }, run) };
 
 /** @param failures - One for each harm; without a harm, the violation. @param known - Behind that violation, if it has been found. */
 function mistakeFor(

@@ -34,8 +34,9 @@ export function bugLinesOf(
   scenario: ResolvedScenario,
   rows: readonly TraceRow[],
   lines: Iterable<Line>,
-  { event, fixedRows }: BugEvent,
+  { event, fixedRows: replayed }: BugEvent,
 ): BugLines | null {
+  const fixedRows = rows.slice(0, replayed[0]?.i).concat(replayed);
   const first = rows.find((row) => row.event === event && !isOutside(row));
   if (first === undefined) return null;
   const { node, i: row, t: atUs } = first;

@@ -50,7 +50,7 @@ const SEARCHED_MAX = 128;
 /** Tables of records that are copied when first written after a fork: forking copies the tables only. */
 export class Network {
   readonly profile: NetworkProfile;
-  private readonly seed: string;
+  private seed: string;
   /** Index: `placeOf`. Empty where nothing was ever sent or changed. */
   private readonly links: (Link | undefined)[];
   private readonly stride: number;
@@ -118,6 +118,13 @@ export class Network {
     });
     fork.cutCount = this.cutCount;
     return fork;
+  }
+
+  /** From now on, each link draws from a stream of this seed. */
+  reseed(seed: string, owner: object): void {
+    this.seed = seed;
+    for (const link of this.links)
+      if (link?.isSeeded) this.ownLink(link.from, link.to, owner).isSeeded = false;
   }
 
   /** By the lower id first: clients come after the servers and talk only to them, so the table does not grow with the square of their number. */

@@ -80,7 +80,10 @@ export function storyCandidate(
         found.kind === 'configuration' ? judgeConfiguration(open.scenario, found.configuration) : null;
       if (judged?.isRun === false) return withoutRun(about, given, judged, context);
       const played = await runOnce(open, isInterrupted, !isOnlyCounted);
-      const again = isRepeated && played !== null ? await runOnce(open, isInterrupted, false) : played;
+      const again =
+        isRepeated && played !== null && played.result.verdict !== 'failed'
+          ? await runOnce(open, isInterrupted, false)
+          : played;
       if (played === null || again === null) return null;
       const { prepared, result } = played;
       if (result.verdict === 'failed' && accept.length > 0) {

@@ -34,8 +34,6 @@ export interface PlayOptions {
   readonly expected?: readonly string[];
   /** Parts of the run that do not come from its description. */
   readonly parts?: RunParts;
-  /** An earlier play of the same story, which has stopped at another property or at the end. It goes on in place. */
-  readonly earlier?: ZabRun | undefined;
 }
 
 export interface Played {
@@ -48,12 +46,20 @@ export interface Played {
 const EVENTS_MAX = 5_000_000;
 const EVERY_US = 1_000_000;
 
-/** Runs a story until something breaks, `isOver` returns true, or it ends. */
-export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
+/**
+ * Runs a story until something breaks, `isOver` returns true, or it ends.
+ *
+ * @param earlier - A play of the same story that has stopped at another property, or at the end. It goes on in place.
+ */
+export function playStory(
+  scenario: Pick<ResolvedScenario, 'run'>,
+  options: PlayOptions = {},
+  earlier?: ZabRun,
+): Played {
   const { property, isOver, everyUs = EVERY_US, eventsMax = EVENTS_MAX, parts = {} } = options;
   const wanted = property === undefined ? [] : [property, ...(options.harms ?? []).map(propertyOfHarm)];
   const run =
-    options.earlier ??
+    earlier ??
     beginOrResume(scenario.run, { stopsLoops: property === LEADERLESS, ...withMonitors(parts, wanted) });
   const { untilUs } = scenario.run;
   const failed = (): Failure | null =>
@@ -64,7 +70,7 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
         : failureOf(run, property, options.expected);
   let breaches = 0;
   let limit = run.resumedAt + eventsMax;
-  const known = options.earlier && failed();
+  const known = earlier && failed();
   if (known) return { run, failure: known, isCutShort: false };
   const { nowUs } = run.world;
   try {

@@ -61,7 +61,7 @@ export const showing =
     const watched = shared && others(names, shared.names).length === 0 ? shared.names : names;
     const key = JSON.stringify([watched, { ...story, steps: null }, savedUs(story)]);
     const before = shared?.plays.get(key);
-    const earlier = before?.steps === story.steps && mayGoOn(before) ? before.run : undefined;
+    const earlier = before?.steps === story.steps && !isOutage && mayGoOn(before) ? before.run : undefined;
     const eventsBefore = earlier && earlier.world.eventCount - earlier.resumedAt;
     const options = isOutage
       ? forOutage(others(names, [LEADERLESS]))
@@ -69,9 +69,8 @@ export const showing =
           ...(names.length === 1 ? { property: names[0] as string } : { expected: others(watched, names) }),
           parts: checkingOnly(watched),
           isOver: hasOutlasted(graceUs),
-          earlier,
         };
-    const played = playStory({ run: story }, { ...options, eventsMax });
+    const played = playStory({ run: story }, { ...options, eventsMax }, earlier);
     const { run, failure, isCutShort } = played;
     if (!isOutage) shared?.plays.set(key, { ...played, steps: story.steps });
     const isShown = names.some((name) => name === failure?.property || failureOf(run, name) !== null);

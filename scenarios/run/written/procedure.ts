@@ -15,8 +15,9 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import { applySettings, type Setting } from '../../story/settings.ts';
 import { caught } from '../../../sim/data/thrown.ts';
 import { originOf, withOrigin } from '../../story/origin.ts';
+import { UNWATCHED } from '../checkingOnly.ts';
 import { playStory } from '../play.ts';
-import type { RollOrder } from '../../story/words/vocabulary.ts';
+import { ROLLS_MAX, type RollOrder } from '../../story/words/vocabulary.ts';
 import { type RollGate, waiting, waitOfRoll } from './rollWaits.ts';
 
 export interface Reading {
@@ -51,6 +52,11 @@ export function withPlainSteps(value: unknown, reading: Reading): Scenario {
   if (!Array.isArray(all) || !all.some(isForReader)) return value as Scenario;
   checkShape(writtenShape, value, []);
   const written = all as readonly Written[];
+  const rolls = written.flatMap(({ roll }, index) => (roll === undefined ? [] : index));
+  if (rolls.length > ROLLS_MAX) {
+    const params = { rolls: rolls.length, rollsMax: ROLLS_MAX };
+    throw new ScenarioError(['steps', rolls[ROLLS_MAX] as number], { id: 'error.tooManyRolls', params });
+  }
   const bare = checkScenario(changed(value as Scenario, { steps: [], expect: undefined, until: undefined }));
   const origins = written.map((part, index) => originOf(part) ?? { index, part });
   const files = origins.map(({ index }) => reading.fileOf(index));
@@ -263,7 +269,7 @@ function leaderAfter(steps: readonly AuthoredStep[], base: Scenario, asRun: Read
   const resolved = resolveScenario(asRun({ ...base, steps }));
   const last = resolved.asked?.origins.findLastIndex((path) => path?.[1] === steps.length - 1) ?? -1;
   const { run } = playStory(resolved, {
-    parts: { isUnchecked: true },
+    parts: { ...UNWATCHED, skipsOutages: false, stopsLoops: true },
     everyUs: 50_000,
     isOver: (now) => now.timesTaken(last) > 0,
   });

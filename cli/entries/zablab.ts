@@ -7,7 +7,14 @@ import { type Command, optionName, type Options, type Values } from '../argument
 import { isOption, misplacedOption, parse } from '../arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';
 import { type Context, contextOf, languageFor, ownVersion, unwrittenLine } from '../terminal/context.ts';
-import { EXIT, InputError, inputErrorLine, InternalError, withAdvice } from '../terminal/errors.ts';
+import {
+  EXIT,
+  InputError,
+  inputErrorLine,
+  InternalError,
+  Interruption,
+  withAdvice,
+} from '../terminal/errors.ts';
 import { commandFor, type FileKind, fileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
 import type { Ending } from '../output/report/unfinished.ts';
 import { guarded } from '../terminal/guard.ts';
@@ -75,7 +82,7 @@ async function answer(argv: readonly string[], context: Context): Promise<number
 
 async function perform(command: Command, argv: readonly string[], context: Context): Promise<number> {
   const leaveReports = async (ending: Ending): Promise<void> => {
-    if (!('junit' in command.options)) return;
+    if (!('junit' in command.options) && ending.how !== 'stopped') return;
     (await import('../output/report/unfinished.ts')).reportUnfinished(command.name, argv, ending, context);
   };
   let how: 'refused' | 'thrown' = 'refused';
@@ -107,6 +114,10 @@ async function perform(command: Command, argv: readonly string[], context: Conte
     context.io.stderr.write(`${oneLine(unwritten)}\n`);
     return code === EXIT.internalError ? code : EXIT.wrongInput;
   } catch (error) {
+    if ((error instanceof InternalError ? error.cause : error) instanceof Interruption) {
+      await leaveReports({ how: 'stopped' });
+      return EXIT.interrupted;
+    }
     await leaveReports({ how, error });
     throw error;
   }

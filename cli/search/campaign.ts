@@ -64,7 +64,7 @@ const WORTH_A_THREAD = { events: 400_000, ms: 10_000 };
 const SAMPLE_RUNS = 20;
 const POLL_MS = 100;
 /** After an interruption, a run that does not end within this time is abandoned. */
-const STOP_TIMEOUT_MS = 2_000;
+const STOP_TIMEOUT_MS = 1_000;
 
 /** @returns The results of all runs, or of those done before an interruption. */
 export async function campaign(

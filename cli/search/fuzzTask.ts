@@ -1,6 +1,6 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
 import type { Drawn } from '../../search/subject.ts';
-import { InputError } from '../terminal/errors.ts';
+import { InputError, Interruption } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
@@ -33,10 +33,7 @@ export interface WorkerError {
 export const errorOf = ({ problem, name, message, stack }: WorkerError): Error =>
   problem === undefined ? Object.assign(new Error(message), { name, stack }) : new InputError(problem);
 
-/** A run was ended from outside, and has no result. */
-export class Interruption extends Error {
-  override readonly name = 'Interruption';
-}
+export { Interruption };
 
 /** It has fewer runs than requested if it was stopped. */
 export interface ChunkResult extends Chunk {

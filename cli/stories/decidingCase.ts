@@ -6,6 +6,7 @@ import type { RunResult } from '../../scenarios/run/runResult.ts';
 import type { Language } from '../../scenarios/text/language.ts';
 import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
 import type { Context } from '../terminal/context.ts';
+import { tellResult } from '../output/early.ts';
 import type { Changes } from '../files/changes.ts';
 import { resultOfStory, withChanges } from './prepareRun.ts';
 import { casesIn, type FoundStory, type Input } from './storySource.ts';
@@ -23,14 +24,30 @@ import type { Fields } from '../../scenarios/story/parts.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { withSteadyEnd } from '../../scenarios/run/steadyEnd.ts';
 
+interface Deciding {
+  /** The first case that does not pass decides, and the later ones are not played. */
+  readonly stopsAtRed?: boolean;
+  /** A failure may still be accepted, so it is not announced. */
+  readonly isQuiet?: boolean;
+}
+
 /** @returns The worst case, and lines about it and the others. */
-export async function decidingCase(given: Input, changes: Changes, { language }: Context) {
+export async function decidingCase(
+  given: Input,
+  changes: Changes,
+  context: Context,
+  { stopsAtRed, isQuiet }: Deciding = {},
+) {
+  const { language } = context;
   const cases = casesIn(given, changes);
   const played = [];
-  for (const found of cases.filter(({ label }) => label !== undefined)) {
+  const labelled = cases.filter(({ label }) => label !== undefined);
+  for (const found of labelled) {
     await setImmediate();
     const result = resultOfStory(found, changes);
     played.push({ found, result, verdict: result.verdict, ...outageOf(result) });
+    if (isQuiet !== true) tellResult(`${given.shown.split('#')[0]}#${found.name}`, result, context);
+    if (stopsAtRed === true && result.verdict !== 'passed') break;
   }
   const worst = worstCase(played);
   if (worst === undefined) return { input: given, found: cases[0], lines: [], cases: undefined, all: cases };
@@ -45,7 +62,11 @@ export async function decidingCase(given: Input, changes: Changes, { language }:
     all: cases,
     lines: [
       ...(remark === undefined ? [] : [remarkText({ ...remark, label }, language)]),
-      say({ id: 'site.cases', params: { all: played.length, red, endless, name, outageUs } }, language),
+      ...(played.length < labelled.length
+        ? []
+        : [
+            say({ id: 'site.cases', params: { all: played.length, red, endless, name, outageUs } }, language),
+          ]),
     ],
     cases: played.map((one) => ({
       name: one.found.name,

@@ -1,6 +1,7 @@
 /** What every command gets: the host process, the language, and the texts in it. */
 import { createRequire } from 'node:module';
 import { type Language, languageOf, languages } from '../../scenarios/text/language.ts';
+import type { Remark } from '../../scenarios/run/account/account.ts';
 import { InputError } from './errors.ts';
 import { guarded } from './guard.ts';
 import type { Io, Output } from './io.ts';
@@ -16,6 +17,8 @@ export interface Context {
   readonly language: Language;
   /** The reports that the command has written, by format. */
   readonly reported: Set<string>;
+  /** The first failure of each input so far, by its name as it is shown. */
+  readonly found: Map<string, { readonly remark: Remark; readonly line: string; readonly isTold: boolean }>;
   readonly progress: Progress;
   /** @returns The message in the language of this command. */
   text(message: CliMessage): string;
@@ -38,6 +41,7 @@ export function contextOf(io: Io, language: Language): Context {
     progress,
     language,
     reported: new Set(),
+    found: new Map(),
     text: (message) => tell(message, language),
     explainTerms: language === 'zh-CN' ? termExplainer() : (text) => text,
     paint: paintFor,

@@ -87,3 +87,8 @@ export function systemCode(error: unknown): string | null {
   const code = isError(error) ? (error as NodeJS.ErrnoException).code : undefined;
   return typeof code === 'string' && /^E[A-Z0-9]+$/.test(code) ? code : null;
 }
+
+/** A run was ended from outside, and has no result. */
+export class Interruption extends Error {
+  override readonly name = 'Interruption';
+}

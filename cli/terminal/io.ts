@@ -58,6 +58,8 @@ export interface Io {
   readonly warn?: (message: CliMessage) => void;
   /** What is undone when the command ends, however it ends, the last first: unfinished outputs, listeners, threads. */
   readonly atEnd?: (() => unknown)[];
+  /** Whether an interruption has come, which listeners learn only in the next turn of the event loop. Only a thread has it. */
+  readonly isInterrupted?: () => boolean;
   /**
    * Calls `listener` at the first interruption. A second one ends the process, unless it listens to `each`.
    * @returns A function that removes it.
@@ -73,7 +75,7 @@ export function listenForInterrupt(io: Io, onInterrupt = (): void => {}) {
     onInterrupt();
   });
   io.atEnd?.push(stopListening);
-  return { isInterrupted: (): boolean => interrupted, stopListening };
+  return { isInterrupted: (): boolean => interrupted || io.isInterrupted?.() === true, stopListening };
 }
 
 const DEFAULT_COLUMNS = 80;

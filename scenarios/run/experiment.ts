@@ -2,6 +2,7 @@
 import type { RunDescription } from '../story/resolve/resolved.ts';
 import { type Played, type PlayOptions, playStory } from './play.ts';
 import type { ZabRun } from './runWith.ts';
+import { isCalledOff } from '../../sim/lookout.ts';
 import { LEADERLESS } from './failure.ts';
 import { checkingOnly, UNWATCHED } from './checkingOnly.ts';
 import { conditionsProperty } from './account/conditions.ts';
@@ -69,7 +70,7 @@ export function experiment<Story extends Seeded>(
       if (isCutShort) budget.hasRunOut = true;
       return answerOf(rest, isCutShort || fails === null ? 'unknown' : soFar);
     };
-    const replayed = eventsMax > 0 ? replay(next, eventsMax) : NOT_PLAYED;
+    const replayed = eventsMax > 0 && !isCalledOff() ? replay(next, eventsMax) : NOT_PLAYED;
     return replayed instanceof Promise ? replayed.then(count) : count(replayed);
   }
   return answerOf([changed, ...seeds.map((seed) => ({ ...changed, seed }))], 'gone');

@@ -1,5 +1,5 @@
 /** Runs a story for its account. It stops at the first violation that the story does not expect. */
-import type { ResolvedScenario } from '../story/resolve/resolved.ts';
+import type { ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
 import { type Account, badIn } from './account/account.ts';
 import { type AccountOptions, accountOf } from './account/accountOf.ts';
 import { PassingLoops } from './account/passingLoops.ts';
@@ -7,7 +7,9 @@ import { remarkText } from './account/remarkText.ts';
 import { breachesOf, EXPECTED, type Failure } from './failure.ts';
 import { awaitOwed, isOwed } from './owed.ts';
 import { type Played, type PlayOptions, playStory } from './play.ts';
-import { type Replay, replayed } from './experiment.ts';
+import { resumable } from './longRuns.ts';
+import { savedOf, withSaved } from './savedStates.ts';
+import { experiment, type Replay, replayed } from './experiment.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { resolveScenario } from '../story/resolve/resolve.ts';
 import { propertyNames } from '../story/words/propertyNames.ts';
@@ -62,8 +64,26 @@ export const stepsOf = (story: Scenario): Account =>
     ({ kind }) => kind === 'step',
   );
 
-/** For an experiment with a story that needs no code of the user. */
-export const judgeAlone: Replay<Scenario> = (story, eventsMax) => {
-  const judged = judgeStory(resolveScenario(story), { eventsMax });
+function replayOf(scenario: ResolvedScenario, eventsMax: number) {
+  const judged = judgeStory(scenario, { eventsMax });
   return replayed(judged, badIn(judged.account).length > 0);
-};
+}
+
+/** For an experiment with a story that needs no code of the user. */
+export const judgeAlone: Replay<Scenario> = (story, eventsMax) => replayOf(resolveScenario(story), eventsMax);
+
+/** As `judgeAlone`, for changes of one story. @param events - Of its run. If they are many, replays begin at its saved states. */
+export function judgeChangesOf(story: Scenario, events: number): Replay<Scenario> {
+  let saved: ReturnType<typeof savedOf> | null = null;
+  const save = (own: ResolvedScenario) => {
+    const replay: Replay<RunDescription> = (run, eventsMax) => replayOf({ ...own, run }, eventsMax);
+    const method = { replay, budget: { events: Infinity, ofOneReplay: 2 * events } };
+    const failure = { property: EXPECTED, event: events };
+    return savedOf(resumable(own.run, failure, (run) => experiment(run, (same) => same, method)));
+  };
+  return (changed, eventsMax) => {
+    if (saved === null) saved = save(withProcedureEnd(resolveScenario(story)));
+    const scenario = resolveScenario(changed);
+    return replayOf({ ...scenario, run: withSaved(scenario.run, saved) }, eventsMax);
+  };
+}

@@ -1,4 +1,4 @@
-/** Saves states of a long run, at which its replays begin (docs/internals/searches.md#replays-of-a-long-run). */
+/** Saves states of a long run, at which its replays begin (docs/internals/reports.md#replays-of-a-long-run). */
 import { fixesIn, switchedOff, variantsIn, withFixes } from '../story/resolve/fixes.ts';
 import type { RunDescription } from '../story/resolve/resolved.ts';
 import type { Answer } from './experiment.ts';

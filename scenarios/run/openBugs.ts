@@ -7,13 +7,12 @@ import { configurationOf } from '../../model/configuration/configuration.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
 import { switchedOff } from '../story/resolve/fixes.ts';
-import { type Budget, enough, experiment, needed, reaches, type Replay, replayed } from './experiment.ts';
+import { type Budget, experiment, needed, reaches, type Replay, replayed } from './experiment.ts';
 import { propertyOfHarm } from './harm/harm.ts';
 import { budgetOfBlame, forBlame, isBehind, knownBugWithin } from './knownBug.ts';
 import { byResult } from './propertyResults.ts';
-import { AS_WRITTEN } from './run.ts';
+import { AS_WRITTEN, beginRun } from './run.ts';
 import { graceEndUs } from './replays.ts';
-import { beginOrResume } from './savedStates.ts';
 import { factsOf, type KnownBug, type RunFacts, type RunResult } from './runResult.ts';
 import { withEndOf } from './steadyEnd.ts';
 
@@ -22,6 +21,8 @@ const EVENTS_MAX = 2_000_000;
 /** A replay gets this many times the events of the run, and at least the minimum. One that needs more is probably in a loop. */
 const EVENTS_TIMES = 3;
 const EVENTS_MIN = 15_000;
+/** A longer run is not played to its end again for bugs that blame has named. */
+const EVENTS_LONG = 8_000;
 
 /** A leader with a quorum commits nothing until the end. The story goes on for longer than a recovery may take, because a slow one is no stall. */
 function bugOfStall(run: RunDescription, { outages, leader, endedAtUs, events }: RunResult): KnownBug | null {
@@ -80,15 +81,9 @@ export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunR
     events: result.events > EVENTS_MAX ? 0 : budgetOfBlame().events,
     ofOneReplay: Math.max(EVENTS_TIMES * result.events, EVENTS_MIN),
   };
-  // The replays of blame have shown that the story ends otherwise with the fixes of these.
-  const named = Object.values(result.knownBugs ?? {}).flatMap(({ names }) => names);
-  const blamed = openBugs.filter(
-    (bug) => named.includes(bug) && !scenario.run.ensemble.variants.includes(bug),
-  );
   const bugs = {
     mode: scenario.run.ensemble.bugs ?? 'fixed',
-    outcomeDependsOn:
-      blamed.length > 0 || !mayMatter(scenario, result) ? blamed : openBugsBehind(scenario, result, budget),
+    outcomeDependsOn: mayMatter(scenario, result) ? openBugsBehind(scenario, result, budget) : [],
   };
   return { ...result, bugs, ...(budget.hasRunOut && { budgetRanOut: true }) };
 }
@@ -100,6 +95,14 @@ function openBugsBehind(
   budget: Budget,
 ): readonly VariantName[] {
   const { run } = scenario;
+  const named = Object.values(result.knownBugs ?? {}).flatMap(({ names }) => names);
+  // Where the fix of either of two would do, the one that is behind a violation is named.
+  const suspects = openBugs
+    .filter((bug) => !run.ensemble.variants.includes(bug))
+    .toSorted((a, b) => Number(named.includes(a)) - Number(named.includes(b)));
+  const blamed = suspects.filter((bug) => named.includes(bug));
+  // Blame has shown that the story ends otherwise with their fixes.
+  if (blamed.length > 0 && result.events > EVENTS_LONG) return blamed;
   const isReleased = run.ensemble.bugs === 'as-released';
   const inMode =
     (bugs: 'fixed' | 'as-released') =>
@@ -120,8 +123,10 @@ function openBugsBehind(
   const [released, method] = [inMode('as-released')(run), differingFrom(outcomes[isReleased ? 1 : 0])];
   const areEnough = (names: readonly string[]): boolean =>
     names.length > 0 && experiment(released, (story) => switchedOff(story, names), method) === 'gone';
-  const suspects = openBugs.filter((bug) => !run.ensemble.variants.includes(bug));
-  const behind = needed(enough(suspects, areEnough) as readonly VariantName[], areEnough);
+  // The likeliest one alone, then two, then four.
+  let count = 1;
+  while (count < suspects.length && !areEnough(suspects.slice(-count))) count *= 2;
+  const behind = needed(suspects.slice(-count), areEnough);
   // A bug whose replay was cut short has not been shown to matter.
   return budget.hasRunOut ? [] : behind;
 }
@@ -130,7 +135,7 @@ function openBugsBehind(
 const ending =
   (scenario: ResolvedScenario, fails: (facts: RunFacts) => boolean): Replay<RunDescription> =>
   (story, eventsMax) => {
-    const run = beginOrResume(story, AS_WRITTEN);
+    const run = beginRun({ run: story }, AS_WRITTEN);
     const ended = reaches(run, story.untilUs, eventsMax) && withEndOf({ ...scenario, run: story }, run);
     const isOver = ended && reaches(run, ended.run.untilUs, eventsMax);
     return replayed({ run, isCutShort: !isOver }, isOver && fails(factsOf(ended, run)));

@@ -1,6 +1,6 @@
 /**
  * A story can carry states of its run, and so does each copy of it with a change. A replay of such a story begins at the last state that
- * the change allows, and not at time 0 (docs/internals/searches.md#replays-of-a-long-run).
+ * the change allows, and not at time 0 (docs/internals/reports.md#replays-of-a-long-run).
  */
 import { configurationOf } from '../../model/configuration/configuration.ts';
 import { type ZabProcess, zab } from '../../model/index.ts';

@@ -12,7 +12,7 @@ import { leaderlessIn } from '../../scenarios/run/account/leaderless.ts';
 import { type Failure, failureOf, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { harmNames, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
-import { beginRun } from '../../scenarios/run/run.ts';
+import { beginOrResume } from '../../scenarios/run/savedStates.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { establishedLeader } from '../../scenarios/run/serverFacts.ts';
@@ -20,7 +20,7 @@ import { unlessThrown } from '../../sim/data/thrown.ts';
 
 export interface BugEvent {
   readonly event: number;
-  /** The run in which the fix takes effect in that event, until shortly after it. */
+  /** The run in which the fix takes effect in that event, from its start or its saved state until shortly after that event. */
   readonly fixedRows: readonly TraceRow[];
 }
 
@@ -55,14 +55,14 @@ export function bugEventOf(
     // An assertion fails if the fix has come in the middle of something that it does in another way.
     return unlessThrown(AssertionError, () => staysFree(before.fork(), run, failure, isEnough)) ?? false;
   };
-  let early = beginRun({ run }, parts);
+  let early = beginOrResume(run, parts);
   // Some fixes end a lasting outage however late they come. Such a fix must bring a leader before the story ends.
   const isNeverLate =
     failure.property === LEADERLESS && helpsAfter(stepTo(early.fork(), failure.event, false));
   const isPreventedAfter = (before: ZabRun): boolean =>
     helpsAfter(before, isNeverLate ? hasLeader : undefined);
   if (!isPreventedAfter(early)) return null;
-  let [last, late] = [0, failure.event];
+  let [last, late] = [early.world.eventCount, failure.event];
   while (late - last > 1) {
     const middle = (last + late) >> 1;
     const next = stepTo(early.fork(), middle, false);
@@ -70,7 +70,8 @@ export function bugEventOf(
     else late = middle;
   }
   const rowsWithFixAfter = (event: number, end: number): readonly TraceRow[] => {
-    const [shown, trace] = [beginRun({ run }, parts), new Trace()];
+    const shown = beginOrResume(run, parts);
+    const trace = new Trace(shown.world.rowCount);
     shown.world.trace = trace;
     stepTo(stepTo(shown, event, false), end, true);
     return [...trace.rows()];
@@ -84,7 +85,7 @@ export function bugEventOf(
   const fixedRows = rowsWithFixAfter(quietFrom, late);
   const [first, final] = [firstDifference(own, fixedRows), firstDifference(own, latest.fixedRows)];
   const isSame = first !== undefined && first.kind === final?.kind && first.node === final.node;
-  return isSame && isPreventedAfter(stepTo(beginRun({ run }, parts), quietFrom, false))
+  return isSame && isPreventedAfter(stepTo(beginOrResume(run, parts), quietFrom, false))
     ? { event: first.event, fixedRows }
     : latest;
 }

@@ -78,13 +78,21 @@ function changedSettings(before: ReadFile, after: ReadFile): readonly string[] {
   });
 }
 
+/** A command reads a story several times, and each verdict on a file takes dozens of runs. */
+const verdicts = new Map<string, ReturnType<typeof objectionsTo>>();
+const VERDICTS_MAX = 8;
+
 /** @returns What keeps a file from a pass, in sentences that name it. */
 function objectionsToFile(
   { scenario, configuration }: ReadFile,
   faults: 'common' | 'ofStory',
 ): readonly Objection[] {
   const file = fileOf(configuration.sources[0] ?? []);
-  return objectionsTo(scenario, configuration, faults).map((remark) => ({
+  const key = JSON.stringify([scenario, configuration, faults]);
+  const verdict = verdicts.get(key) ?? objectionsTo(scenario, configuration, faults);
+  if (verdicts.size === VERDICTS_MAX) verdicts.clear();
+  verdicts.set(key, verdict);
+  return verdict.map((remark) => ({
     kind: 'finding',
     name: faults === 'common' ? `${file}: ${remark.name}` : remark.name,
     outcome: remark.outcome,

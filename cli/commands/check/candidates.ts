@@ -20,6 +20,7 @@ import { type CampaignOptions, fuzzSetting, limitsOf } from '../../search/fuzzOp
 import { type Shard, WHOLE } from '../../search/shard.ts';
 import { casesIn, openInput } from '../../stories/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
+import { isRed } from '../../output/report/record.ts';
 import { isReported } from '../../output/report/reports.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
 import { homeworkMarks } from './checkHomework.ts';
@@ -104,14 +105,14 @@ export async function selection(
       candidates.push(skippedCandidate({ ...file, subject: 'other' }, context.text(file.why)));
       continue;
     }
+    const own = file.subject === 'homework' ? null : once(candidateOf(file, setting, context));
     if (
       isOwn(builtIn.length + files.indexOf(file)) ||
       (file.subject === 'program' && search !== null && fuzz !== 'all')
     )
-      candidates.push(
-        ...(file.subject === 'homework' ? marksOf(file) : [candidateOf(file, setting, context)]),
-      );
-    candidates.push(...(await storySearch(file, setting, context)));
+      candidates.push(...(own === null ? marksOf(file) : [own]));
+    const searches = storySearch(file, setting, context);
+    candidates.push(...searches.map((one) => (own === null ? one : ifPassing(own, one, context))));
   }
   if (search !== null && fuzz !== 'all' && hasBuiltIn)
     candidates.push(
@@ -125,6 +126,23 @@ export async function selection(
     search === null && files.length > 0 && !files.some((_, index) => isOwn(builtIn.length + index));
   return { candidates, files: files.map(({ path }) => path), isIdleShard };
 }
+
+function once({ about, run }: Candidate): Candidate {
+  let result: ReturnType<typeof run> | undefined;
+  return { about, run: (isInterrupted) => (result ??= run(isInterrupted)) };
+}
+
+/** No search can make a story pass. Each shard plays the story to learn that, and one of them reports it. */
+const ifPassing = (story: Candidate, search: Candidate, context: Context): Candidate => ({
+  about: search.about,
+  run: async (isInterrupted) => {
+    // A wrong file has been reported.
+    const own = await story.run(isInterrupted).catch(() => undefined);
+    if (own === null) return null;
+    const skipped = skippedCandidate(search.about, context.text(checkMessage('check.redAnyway')));
+    return await (own?.kind === 'judged' && isRed(own) ? skipped : search).run(isInterrupted);
+  },
+});
 
 /** Capsules and homework are checked as they were recorded. */
 const isChangeable = ({ subject }: CheckedFile): boolean => subject !== 'capsule' && subject !== 'homework';
@@ -211,11 +229,11 @@ function candidateOf(
   }
 }
 
-async function storySearch(
+function storySearch(
   file: CheckedFile,
   { search, page, isDetailed }: Setting,
   context: Context,
-): Promise<readonly Candidate[]> {
+): readonly Candidate[] {
   if (file.subject !== 'story' || search === null) return [];
   const about = { subject: 'search', shown: file.shown, folder: file.folder } as const;
   let isValid = false;
@@ -232,18 +250,20 @@ async function storySearch(
     // The commit that repairs a file must be able to pass, although servers have the old one until their turn.
     const repairs = found.repairs?.() ?? [];
     const set = [...repairs, ...(search.set ?? [])];
-    const candidate = searchCandidate(
-      await fileSetting(file.open(), repairs.length > 0 ? { ...search, set } : search, context.io),
-      {
-        folder: file.folder,
-        page: page ?? LOCAL_PAGE,
-        isDetailed,
-        repairs,
-        positionOf: (path) => found.positionOf({ path, within: null }),
-      },
-      context,
-    );
-    return [candidate];
+    // Making all cases of a story takes runs, which a red story can spare.
+    const candidate = async () =>
+      searchCandidate(
+        await fileSetting(file.open(), repairs.length > 0 ? { ...search, set } : search, context.io),
+        {
+          folder: file.folder,
+          page: page ?? LOCAL_PAGE,
+          isDetailed,
+          repairs,
+          positionOf: (path) => found.positionOf({ path, within: null }),
+        },
+        context,
+      );
+    return [{ about, run: async (isInterrupted) => await (await candidate()).run(isInterrupted) }];
   } catch (error) {
     if (inputErrorLine(error, context.language) === null) throw error;
     // The own run of a file reports that it is wrong.

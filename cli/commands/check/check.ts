@@ -38,19 +38,12 @@ import {
   recordLines,
   repeatLines,
 } from '../../output/report/text.ts';
+import { checkOne, failureSoFar } from './checkOne.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
-import { Interruption } from '../../search/fuzzTask.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
-import {
-  EXIT,
-  exitCodeOf,
-  InputError,
-  inputErrorLine,
-  InternalError,
-  StoryFileError,
-} from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InternalError } from '../../terminal/errors.ts';
 import { listenForInterrupt, type Output } from '../../terminal/io.ts';
 import { markedTexts } from './checkHomework.ts';
 import { checkDocument } from './checkDocument.ts';
@@ -98,7 +91,7 @@ export async function check(
         summary,
       ];
   printEnd([...markedTexts(done, context), ...closing], done, lines);
-  if (isWhole) reports.write(report);
+  reports.write(report);
   if (options.json === true)
     reports.printJson(report, { ...checkDocument(done, context), ...(!isWhole && { interrupted: true }) });
   return isWhole ? exitCodeOfAll(report.checked) : EXIT.interrupted;
@@ -155,7 +148,9 @@ async function checkAll(
     await setImmediate();
     const params = { name: oneLine(candidate.about.shown), number: index + 1, of: candidates.length };
     context.progress.show(context.text({ id: 'progress.file', params }));
-    const checked = isInterrupted() ? null : await checkOne(candidate, isInterrupted, context);
+    const checked = isInterrupted()
+      ? null
+      : ((await checkOne(candidate, isInterrupted, context)) ?? failureSoFar(candidate, context));
     if (checked === null) break;
     done.push(checked);
     if (detail || !isRoutine(checked))
@@ -169,30 +164,6 @@ async function checkAll(
     output.write(`${paint.green('✓')} ${padEnd(builtIn, nameWidth)}  ${paint.dim(text)}\n`);
   }
   return done;
-}
-
-/** @returns Null if it was interrupted. */
-async function checkOne(
-  { run, about }: Candidate,
-  isInterrupted: () => boolean,
-  { language }: Context,
-): Promise<CheckResult | null> {
-  try {
-    return await run(isInterrupted);
-  } catch (error) {
-    if (error instanceof Interruption) return null;
-    // A module names its other inputs only when it is loaded. No report may then be written over one.
-    if (error instanceof InputError && 'id' in error.problem && error.problem.id === 'wrong.usedFile')
-      throw error;
-    const line = inputErrorLine(error, language);
-    if (line === null) return { ...about, kind: 'fault', error };
-    // The mistake may be in the zoo.cfg that a story names.
-    const isHere = error instanceof StoryFileError && about.shown.startsWith(error.file);
-    const position = isHere ? error.error.position : null;
-    const isUnknown =
-      error instanceof InputError && 'id' in error.problem && error.problem.id === 'wrong.unknownKind';
-    return { ...about, ...(isUnknown && { subject: 'other' }), kind: 'wrong', error: line, position };
-  }
 }
 
 /** What was missed has a line each. The last line has the place of the first failure, and the commands that show it. */

@@ -9,6 +9,7 @@ import {
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
 import { withKnownBugs, withOpenBugs } from '../../../scenarios/run/openBugs.ts';
+import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import type { RunResult } from '../../../scenarios/run/runResult.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import {
@@ -28,6 +29,7 @@ import {
   isRoutine,
   runRemark,
 } from '../../output/report/record.ts';
+import { tellResult, tellViolation } from '../../output/early.ts';
 import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
@@ -66,12 +68,15 @@ export function storyCandidate(
   context: Context,
 ): Candidate {
   const accept = namedBugs(asked);
+  const isQuiet = accept.length > 0;
   const about = { ...file, subject: 'story', changes: wordsOf(changes) } as const;
   return {
     about,
     run: async (isInterrupted) => {
       const given = find();
-      const deciding = await decidingCase(given, changes, context).catch(noEnsemble);
+      const deciding = await decidingCase(given, changes, context, { stopsAtRed: isSearched, isQuiet }).catch(
+        noEnsemble,
+      );
       if (deciding instanceof NoEnsembleError)
         return withoutRun(about, given, judgeConfiguration(null, deciding), context);
       const { input, found, cases, all, lines } = deciding;
@@ -79,9 +84,14 @@ export function storyCandidate(
       const judged =
         found.kind === 'configuration' ? judgeConfiguration(open.scenario, found.configuration) : null;
       if (judged?.isRun === false) return withoutRun(about, given, judged, context);
-      const played = await runOnce(open, isInterrupted, !isOnlyCounted);
+      const played = await runOnce(
+        open,
+        isInterrupted,
+        !isOnlyCounted,
+        isQuiet ? undefined : { shown: file.shown, context },
+      );
       const again =
-        isRepeated && played !== null && played.result.verdict !== 'failed'
+        isRepeated && played?.result.verdict === 'passed'
           ? await runOnce(open, isInterrupted, false)
           : played;
       if (played === null || again === null) return null;
@@ -120,6 +130,8 @@ export function storyCandidate(
               (isProcedure(open.scenario) ? open : prepared).scenario,
               isSearched ? (asked ?? []) : null,
               context,
+              // A replay ends at its first violation.
+              byResult(result.properties).violated.length === 0 ? result.events : undefined,
             )
           : record;
       // The owner of a job cannot act on a warning about a built-in story that passes.
@@ -204,18 +216,20 @@ function withConfiguration(result: RunResult, { account, outcomes }: JudgedConfi
   return { ...result, properties, account: whole, verdict, isOk: verdict === 'passed' };
 }
 
-/** @returns Null if it was interrupted. */
+/** @param told - Where a failure is announced. @returns Null if it was interrupted. */
 async function runOnce(
   open: PreparedRun,
   isInterrupted: () => boolean,
   namesExpected: boolean,
+  told?: { readonly shown: string; readonly context: Context },
 ): Promise<{
   readonly prepared: PreparedRun;
   readonly result: RunResult;
   readonly failure?: Failure;
 } | null> {
   const run = open.begin(AS_WRITTEN);
-  const listeners = { onRow: null, onSlice: () => {}, isInterrupted };
+  const onSlice = (): void => told && tellViolation(told.shown, open.resolved.run, run, told.context);
+  const listeners = { onRow: null, onSlice, isInterrupted };
   let prepared = open;
   try {
     if (!(await runInSlices(run, open.resolved.run.untilUs, listeners))) return null;
@@ -226,6 +240,8 @@ async function runOnce(
   }
   const { resolved } = prepared;
   const whole = resultOf(resolved, run);
+  onSlice();
+  if (told) tellResult(told.shown, whole, told.context);
   if (run.isCutShort) return { prepared, result: whole };
   if (!whole.isOk) return { prepared, result: withOpenBugs(resolved, whole) };
   return { prepared, result: namesExpected ? withKnownBugs(resolved, whole) : whole };

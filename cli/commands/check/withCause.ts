@@ -2,31 +2,28 @@
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { bugTexts } from '../../output/report/inquiry.ts';
 import type { Judged } from '../../output/report/record.ts';
-import { judgeAlone } from '../../../scenarios/run/judge.ts';
+import { judgeAlone, judgeChangesOf } from '../../../scenarios/run/judge.ts';
 import { TRIAL_EVENTS_MAX } from '../../../search/needs/neededParts.ts';
 import { conditionOf } from '../../search/condition.ts';
 import type { Context } from '../../terminal/context.ts';
 import { withOtherDelays } from '../../../search/subjects/expectations.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 
-/** @param accepted - By the command; null if that takes no `--accept`. */
+/** @param accepted - By the command; null if that takes no `--accept`. @param known - The events of its run, if it has been played. */
 export async function withCause(
   record: Judged,
   story: Scenario,
   accepted: readonly string[] | null,
   context: Context,
+  known?: number,
 ): Promise<Judged> {
   const [first, ...others] = record.failures;
   if (first === undefined) return record;
-  const { toAccept, ...needs } =
-    bugTexts(first, context).length > 0
-      ? {}
-      : await conditionOf(
-          story,
-          { event: judgeAlone(story, TRIAL_EVENTS_MAX).events, atUs: first.atUs },
-          judgeAlone,
-          context,
-        );
+  const condition = () => {
+    const event = known ?? judgeAlone(story, TRIAL_EVENTS_MAX).events;
+    return conditionOf(story, { event, atUs: first.atUs }, judgeChangesOf(story, event), context);
+  };
+  const { toAccept, ...needs } = bugTexts(first, context).length > 0 ? {} : await condition();
   const bugs = toAccept?.bugs ?? first.inquiry?.mistake?.known?.names;
   const told = {
     ...first,

@@ -27,7 +27,7 @@ import {
 import { playStory, withEarlierHarms } from '../../real/playStory.ts';
 import { Stuck } from '../../real/stage.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
-import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError, Interruption, systemCode } from '../../terminal/errors.ts';
 import { joinShown } from '../../terminal/oneLine.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { bugReport } from './bugReport.ts';
@@ -84,7 +84,7 @@ export async function conformStories(
       const installation = await install(zooKeeper, { cwd: folder, env: io.env, signal });
       for await (const played of playAll(wanted, installation, options, signal, lines)) all.push(played);
     } catch (error) {
-      if (!signal.aborted) throw unwritable(written, error);
+      if (!signal.aborted && !(error instanceof Interruption)) throw unwritable(written, error);
     }
     const isInterrupted = all.length < wanted.length;
     const stopped = { account: [INTERRUPTED], summary: remarkText(INTERRUPTED, context.language) };

@@ -28,6 +28,7 @@ import { SearchFile } from './savedSearch.ts';
 import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
+import { tellFailure } from '../../output/early.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
 import { warnOfReleases } from '../../stories/warnings.ts';
 
@@ -66,6 +67,9 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     () => new Exploration(story, bound, { waitingMax: 0, withinUs: begun.withinUs }),
   );
   if (deep.search.found === null) saved?.save(deep);
+  const [property] = deep.search.found?.properties ?? [];
+  if (property !== undefined)
+    tellFailure(word, { property, event: deep.search.transitions, atUs: 0, message: null }, context);
   const exploration =
     deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
   const { search } = exploration;

@@ -14,6 +14,7 @@ import { openFile, wrongKind } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Paint } from '../../terminal/paint.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { tellFailure } from '../../output/early.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import { failureLines } from '../../output/report/text.ts';
@@ -48,6 +49,7 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
   try {
     const played = replayCapsule(capsule);
     warnOfReleases([capsule.story], word, context);
+    if (played.breaks && played.failure !== null) tellFailure(word, played.failure, context);
     const knownBug = knownBugOfReplay(capsule, played);
     const broken = played.breaks
       ? brokenRunOfCapsule(capsule, { fallbackName: 'capsule', path: word }, played)

@@ -8,12 +8,13 @@ import type { Shrunk } from '../../../search/shrink/shrink.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import { type BrokenRun, brokenRunOf } from '../../../search/damage/brokenRun.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
+import { EXIT, InputError, inputErrorLine, InternalError, Interruption } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, withEnd } from '../../stories/prepareRun.ts';
 import { findStory } from '../../stories/storySource.ts';
 import { FailureFolder, outWriter, storyText } from '../../search/failureFolder.ts';
 import { notFound, soughtBy } from '../../arguments/findOption.ts';
+import { tellFailure } from '../../output/early.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
@@ -60,6 +61,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   const story = broken.shrinkable();
   if (story === null) throw new InputError(shrinkMessage('wrong.onlyByPlaces', { path: word }));
   const keep = targetOf(word, options.out, broken, context);
+  tellFailure(word, broken.failure, context);
   const { isInterrupted } = listenForInterrupt(io);
   const pool = startPool(1);
   io.atEnd?.push(() => pool.stop());
@@ -68,7 +70,6 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     // A property that was asked for gets its shortest story, whatever might follow.
     const aim = sought.property === undefined && ({ find: sought.harm ?? 'any' } as const);
     const failing = { options: null, drawn: { story, kept: 0 }, property, limits };
-    // Only the thread has the story, so it is waited for. A second interruption ends the process.
     const shrunk = await shrinkInThread((task) => pool.shrink({ ...failing, ...task }), {
       ...aim,
       attemptsMax: ATTEMPTS_MAX,
@@ -76,7 +77,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
       onProgress: (params) => progress.show(context.text({ id: 'shrink.progress', params })),
     });
     progress.clear();
-    if (shrunk === null) return EXIT.interrupted;
+    if (shrunk === null) throw new Interruption();
     const interrupted = isInterrupted();
     const lacks =
       sought.harm === undefined || shrunk.harms?.includes(sought.harm) === true ? null : sought.harm;

@@ -51,10 +51,6 @@ export class Reports {
     }
   }
 
-  get hasFiles(): boolean {
-    return this.open.length > 0;
-  }
-
   /** Writes the files and, in GitHub Actions, annotations and the summary of the job. */
   write(report: Report): void {
     for (const { format, file } of this.open) {

@@ -18,9 +18,14 @@ import { annotate, formatNames, formats, writeForGitHub } from './reports.ts';
 import { recordMessage } from './texts.ts';
 import { caught } from '../../../sim/data/thrown.ts';
 
-/** `refused`: before the command began, so a word after `--junit` may not be meant for it. */
+/**
+ * `refused`: before the command began, so a word after `--junit` may not be meant for it. `interrupted`: it has printed its results so far.
+ * `stopped`: it was interrupted, and has not.
+ */
 export type Ending =
-  { readonly how: 'refused' | 'thrown'; readonly error: unknown } | { readonly how: 'interrupted' };
+  | { readonly how: 'refused' | 'thrown'; readonly error: unknown }
+  | { readonly how: 'interrupted' }
+  | { readonly how: 'stopped' };
 
 /** @param argv - The words after `zablab`. */
 export function reportUnfinished(
@@ -33,6 +38,7 @@ export function reportUnfinished(
   const typed = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : argv.length);
   const report = { command, checked: [recordOf(argv, ending, context)] };
   if (ending.how === 'interrupted') return writeFiles(report, typed, 'existing', context);
+  if (ending.how === 'stopped') return reportStopped(report, typed, context);
   // A refused command line writes no file.
   if (ending.how === 'refused' || isAboutOption(ending.error, typed)) annotate(report, context);
   else {
@@ -41,6 +47,15 @@ export function reportUnfinished(
   }
   if (typed.includes('--json') && !reported.has('json'))
     printJson(jsonFields(report.checked, context), context);
+}
+
+function reportStopped(report: Report, typed: readonly string[], context: Context): void {
+  const untold = [...context.found.values()].flatMap(({ line, isTold }) => (isTold ? [] : line));
+  for (const line of [...untold, `zablab: ${context.text(recordMessage('record.interrupted'))}`])
+    context.io.stderr.write(`${line}\n`);
+  writeFiles(report, typed, 'all', context);
+  if (typed.includes('--json'))
+    printJson({ interrupted: true, ...jsonFields(report.checked, context) }, context);
 }
 
 function writeFiles(
@@ -61,9 +76,10 @@ function writeFiles(
 function recordOf(argv: readonly string[], ending: Ending, context: Context): Checked {
   const typed = argv.map(withoutPassword);
   const about: About = { subject: 'other', shown: shellWords(['zablab', ...typed]), folder: null };
-  if (ending.how === 'interrupted') {
+  if (ending.how === 'interrupted' || ending.how === 'stopped') {
+    const found = [...context.found.values()].map(({ remark }) => remark);
     const summary = context.text(recordMessage('record.interrupted'));
-    return judged(about, { account: [INTERRUPTED], summary, command: typed }, context);
+    return judged(about, { account: [...found, INTERRUPTED], summary, command: typed }, context);
   }
   const { error } = ending;
   const line = inputErrorLine(error, context.language);

@@ -1,5 +1,6 @@
 /** Asks a thread that never returns where it is. The inspector of V8 can interrupt running code. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isMainThread } from 'node:worker_threads';
 import { locationOf, type PlaceIn } from '../../live/programs/places.ts';
 
 const ATTEMPTS = 20;
@@ -33,7 +34,9 @@ export async function placeInThread(threadId: number, placeIn: PlaceIn): Promise
     if (place !== null) places.push(place);
   });
   try {
-    session.connect();
+    // Only the main thread knows the others.
+    if (isMainThread) session.connect();
+    else session.connectToMainThread();
     session.post('NodeWorker.enable', { waitForDebuggerOnStart: false }, () => {});
     for (let id = 1; id <= ATTEMPTS; id++) {
       const message = JSON.stringify({

@@ -166,7 +166,6 @@ export const fuzzInEnglish = {
   'shrink.progress': (p: { attempts: number; steps: number; events: number }) =>
     `${grouped(p.attempts)} attempts · ${count(p.steps, 'step')} · ${grouped(p.events)} events`,
   'progress.cause': () => 'looking for the cause of the failure',
-  'progress.violates': (p: { title: string }) => `the run violates the property "${p.title}"`,
   'progress.harms': (p: { text: string }) => `the run leads to: ${p.text}`,
   'progress.again': () => 'running the story again, to see which bugs matter',
   'progress.file': (p: { name: string; number: number; of: number }) =>

@@ -109,7 +109,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
 
   'shrink.progress': (p) => `尝试 ${grouped(p.attempts)} 次 · ${p.steps} 步 · ${grouped(p.events)} 个事件`,
   'progress.cause': () => '正在查找失败的原因',
-  'progress.violates': (p) => `这次运行违反了：${p.title}`,
   'progress.harms': (p) => `这次运行导致：${p.text}`,
   'progress.again': () => '正在重新运行故事，以确定哪些缺陷有影响',
   'progress.file': (p) => `正在检查 ${p.name}（第 ${p.number} 个，共 ${p.of} 个）`,

@@ -1,0 +1,55 @@
+/** The process as a command sees it from its thread. `supervisor.ts` is the other side. */
+import { performance } from 'node:perf_hooks';
+import { styleText } from 'node:util';
+import type { MessagePort } from 'node:worker_threads';
+import { setLookout } from '../../sim/lookout.ts';
+import { Interruption } from './errors.ts';
+import type { Io, Output } from './io.ts';
+import { SHARED, type ThreadData, type ThreadMessage } from './supervisor.ts';
+
+/** A command that listens has so long to stop by itself, and as long again after each `Interruption` that it catches. */
+const GRACE_MS = 400;
+
+/** From here on, an interruption ends each run of this thread with an `Interruption`. */
+export function threadIo(port: MessagePort, { outputs, shared }: ThreadData): Io {
+  const listeners = new Map<() => void, 'first' | 'each'>();
+  const isInterrupted = (): boolean => Atomics.load(shared, SHARED.interrupted) === 1;
+  const called = new Set<() => void>();
+  let graceEndMs: number | undefined;
+  setLookout(() => {
+    if (!isInterrupted()) return false;
+    Atomics.store(shared, SHARED.noticed, 1);
+    graceEndMs ??= performance.now() + (listeners.size > 0 ? GRACE_MS : 0);
+    if (performance.now() < graceEndMs) return true;
+    graceEndMs = performance.now() + GRACE_MS;
+    throw new Interruption();
+  });
+  const deliver = (): void => {
+    for (const [listener, to] of listeners) {
+      Atomics.store(shared, SHARED.noticed, 1);
+      if (to === 'each' || !called.has(listener)) listener();
+      called.add(listener);
+    }
+  };
+  port.on('message', deliver).unref();
+  const outputOf = (name: keyof typeof outputs): Output => ({
+    ...outputs[name],
+    write: (text) => port.postMessage([name, text] satisfies ThreadMessage),
+    styleText: (style, text) =>
+      outputs[name].hasColours ? styleText(style, text, { validateStream: false }) : text,
+  });
+  return {
+    stdout: outputOf('stdout'),
+    stderr: outputOf('stderr'),
+    env: process.env,
+    directory: process.cwd(),
+    isInterrupted,
+    onInterrupt: (listener, to = 'first') => {
+      listeners.set(listener, to);
+      if (to === 'each') Atomics.store(shared, SHARED.cleansUp, 1);
+      // The signal may have come while the command was loading.
+      if (isInterrupted()) queueMicrotask(deliver);
+      return () => void listeners.delete(listener);
+    },
+  };
+}

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { ratios } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
 import { program } from '../workloads/servers.ts';
-import { files, type Wait, waits as all } from '../workloads/waits.ts';
+import { CHECKED_WRITES, files, type Wait, waits as all } from '../workloads/waits.ts';
 
 /** The time of a process includes that of its threads. */
 const METER = `if (require('node:worker_threads').isMainThread)
@@ -55,6 +55,17 @@ function rowsOf({ what, commands, target }: Wait, programs: readonly string[], c
   ];
 }
 
+function redCheckRow(writes: number, cwd: string): Row {
+  const cpuOf = (colour: string): number => measured(program, `check ${colour}-${writes}.yaml`, cwd).cpu;
+  const rounds = Array.from({ length: 3 }, () => cpuOf('red') / cpuOf('green'));
+  return row(
+    `a red check of ${writes.toLocaleString('en')} writes, against the green one`,
+    '×',
+    rounds,
+    atMost(4),
+  );
+}
+
 export function waits(): readonly Row[] {
   const other = process.env['ZABLAB_BENCH_AGAINST'];
   const programs = other === undefined ? [program] : [program, resolve(other)];
@@ -64,7 +75,10 @@ export function waits(): readonly Row[] {
       writeFileSync(join(folder, name), text);
     // The first start writes the cache of compiled code.
     for (const main of programs) measured(main, 'run fresh-five', folder);
-    return all.flatMap((wait) => rowsOf(wait, programs, folder));
+    return [
+      ...all.flatMap((wait) => rowsOf(wait, programs, folder)),
+      ...CHECKED_WRITES.map((writes) => redCheckRow(writes, folder)),
+    ];
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -21,7 +21,35 @@ steps:
 until: 15s
 `;
 
+/** With the bugs of its release, it loses /x. */
+const lateLoss = (writes: number, bugs: string): string => `zablab: 3
+ensemble: { servers: 3, release: 3.9.5 }
+bugs: ${bugs}
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 3, path: /bulk, value: a, count: ${scaled(writes)}, window: 1 } }
+  - { at: 202s, write: { through: 3, path: /a, value: '1' } }
+  - { at: 203s, restart: 1 }
+  - { at: 205s, fillDisk: 1, for: 1s }
+  - { at: 205s, write: { through: 3, path: /b, value: '1' } }
+  - { at: 208s, kill: 2 }
+  - { at: 209s, write: { through: 3, path: /x, value: '1' } }
+  - { at: 210s, powerOff: [1, 3] }
+  - { at: 211s, start: [1, 2] }
+  - { at: 213s, start: 3 }
+until: 216s
+`;
+
+/** Of the stories `red-N.yaml` and `green-N.yaml`. */
+export const CHECKED_WRITES = [2_000, 16_000];
+
 export const files: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    CHECKED_WRITES.flatMap((writes) => [
+      [`red-${writes}.yaml`, lateLoss(writes, 'as-released')],
+      [`green-${writes}.yaml`, lateLoss(writes, 'fixed')],
+    ]),
+  ),
   'failing.yaml': failingStory(scaled(6_000)),
   'durable.mjs': `import { always } from 'zablab/test';
 export default {

@@ -6,7 +6,7 @@ import type { RunResult } from '../../scenarios/run/runResult.ts';
 import type { Language } from '../../scenarios/text/language.ts';
 import { badIn, missedIn } from '../../scenarios/run/account/account.ts';
 import type { Context } from '../terminal/context.ts';
-import { tellResult } from '../output/early.ts';
+import { tellResult } from './early.ts';
 import type { Changes } from '../files/changes.ts';
 import { resultOfStory, withChanges } from './prepareRun.ts';
 import { casesIn, type FoundStory, type Input } from './storySource.ts';

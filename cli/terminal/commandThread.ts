@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import { styleText } from 'node:util';
 import type { MessagePort } from 'node:worker_threads';
-import { setLookout } from '../../sim/lookout.ts';
+import { LOOKOUT_MASK, setLookout } from '../../sim/lookout.ts';
 import { Interruption } from './errors.ts';
 import type { Io, Output } from './io.ts';
 import { SHARED, type ThreadData, type ThreadMessage } from './supervisor.ts';
@@ -16,7 +16,12 @@ export function threadIo(port: MessagePort, { outputs, shared }: ThreadData): Io
   const isInterrupted = (): boolean => Atomics.load(shared, SHARED.interrupted) === 1;
   const called = new Set<() => void>();
   let graceEndMs: number | undefined;
+  let later: { events: number; readonly act: () => void } | undefined;
   setLookout(() => {
+    if (later !== undefined && (later.events -= LOOKOUT_MASK + 1) <= 0) {
+      later.act();
+      later = undefined;
+    }
     if (!isInterrupted()) return false;
     Atomics.store(shared, SHARED.noticed, 1);
     graceEndMs ??= performance.now() + (listeners.size > 0 ? GRACE_MS : 0);
@@ -44,6 +49,7 @@ export function threadIo(port: MessagePort, { outputs, shared }: ThreadData): Io
     env: process.env,
     directory: process.cwd(),
     isInterrupted,
+    afterEvents: (events, act) => void (later = { events, act }),
     onInterrupt: (listener, to = 'first') => {
       listeners.set(listener, to);
       if (to === 'each') Atomics.store(shared, SHARED.cleansUp, 1);

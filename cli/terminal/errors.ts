@@ -1,4 +1,5 @@
 /** Errors, their exit codes, and the line that is printed for each. */
+import { EXIT } from './exit.ts';
 import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
 import type { Language } from '../../scenarios/text/language.ts';
 import { tellError } from '../../scenarios/text/mistakes/tellError.ts';
@@ -11,16 +12,7 @@ import { isError } from '../../sim/data/thrown.ts';
 // The bundles leave out `errorMessages.ts`, of which they use no export. Each of them has this file.
 describeErrors((error) => tellErrorFrom(englishMistakes, error));
 
-export const EXIT = {
-  ok: 0,
-  /** An expectation was not met, a property broke unexpectedly, or two runs differ. */
-  broken: 1,
-  wrongInput: 2,
-  /** No verdict: something that was asked for never happened, nothing was judged, or a search has reached its limit. */
-  incomplete: 3,
-  internalError: 70,
-  interrupted: 130,
-} as const;
+export { EXIT };
 
 const CODES = { passed: EXIT.ok, failed: EXIT.broken, noVerdict: EXIT.incomplete } as const;
 

@@ -1,6 +1,7 @@
 /** What the command line needs from its process, so that tests can replace it. */
 import { styleText } from 'node:util';
-import { EXIT, type InputError } from './errors.ts';
+import type { InputError } from './errors.ts';
+import { EXIT } from './exit.ts';
 import type { CliMessage } from './language/message.ts';
 
 export const STYLES = [
@@ -60,6 +61,8 @@ export interface Io {
   readonly atEnd?: (() => unknown)[];
   /** Whether an interruption has come, which listeners learn only in the next turn of the event loop. Only a thread has it. */
   readonly isInterrupted?: () => boolean;
+  /** Calls `act` once, if runs have so many more events. Only a thread has it. */
+  readonly afterEvents?: (events: number, act: () => void) => void;
   /**
    * Calls `listener` at the first interruption. A second one ends the process, unless it listens to `each`.
    * @returns A function that removes it.

@@ -4,7 +4,7 @@
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { EXIT } from './errors.ts';
+import { EXIT } from './exit.ts';
 import type { Io, Output } from './io.ts';
 
 const COMPUTING = [

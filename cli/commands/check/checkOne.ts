@@ -1,6 +1,6 @@
 /** Checks one file, whatever it throws. */
 import { remarkText } from '../../../api/message.ts';
-import { foundIn } from '../../output/early.ts';
+import { foundIn } from '../../stories/early.ts';
 import { judged } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError, inputErrorLine, Interruption, StoryFileError } from '../../terminal/errors.ts';

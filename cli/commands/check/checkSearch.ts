@@ -11,7 +11,13 @@ import type { Candidate } from './checkResult.ts';
 import { runSearch } from '../../search/runSearch.ts';
 import { withCauseOfDelays } from './withCause.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
+import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
+import type { FailureGroup } from '../../../search/tally.ts';
+import { tellRemark } from '../../stories/early.ts';
 import { checkMessage } from './texts.ts';
+
+/** The report of a search that has fewer runs left follows soon. */
+const RUNS_WORTH_A_LINE = 200;
 
 interface Searched extends Pick<Evidence, 'positionOf'> {
   /** Of the story that is searched; null: the model is. */
@@ -35,7 +41,11 @@ export function searchCandidate(
     run: async (isInterrupted) => {
       const kept = { folder: new FailureFolder(undefined, context.io), page };
       const onIdle = (sentence: string): void => context.io.stderr.write(`${shown}: ${sentence}\n`);
-      const around = { origin: originOf(setting, kept), onIdle, isInterrupted, isDetailed };
+      const onBroken = ({ property, first }: FailureGroup): void => {
+        const remark = failureEntry({ property, event: 0, atUs: 0, message: null });
+        tellRemark(shown, remark, setting.runs - first.index > RUNS_WORTH_A_LINE ? Infinity : 0, context);
+      };
+      const around = { origin: originOf(setting, kept), onIdle, onBroken, isInterrupted, isDetailed };
       const done = await runSearch(await subjectOf(setting.options), setting, around, context);
       if (done.summary.isInterrupted && done.reports.length === 0) return null;
       const record = searchRecord(about, { ...places, setting }, done, context);

@@ -29,7 +29,7 @@ import {
   isRoutine,
   runRemark,
 } from '../../output/report/record.ts';
-import { tellResult, tellViolation } from '../../output/early.ts';
+import { tellResult, tellViolation } from '../../stories/early.ts';
 import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';

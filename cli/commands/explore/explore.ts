@@ -28,7 +28,7 @@ import { SearchFile } from './savedSearch.ts';
 import { exploreCommand } from './declaration.ts';
 import { exploreMessage } from './texts.ts';
 import { valuesOf } from '../../arguments/values.ts';
-import { tellFailure } from '../../output/early.ts';
+import { tellFailure } from '../../stories/early.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
 import { warnOfReleases } from '../../stories/warnings.ts';
 

@@ -14,7 +14,7 @@ import { openFile, wrongKind } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Paint } from '../../terminal/paint.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { tellFailure } from '../../output/early.ts';
+import { tellFailure } from '../../stories/early.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import { failureLines } from '../../output/report/text.ts';

@@ -14,7 +14,7 @@ import { accountOfStory, withEnd } from '../../stories/prepareRun.ts';
 import { findStory } from '../../stories/storySource.ts';
 import { FailureFolder, outWriter, storyText } from '../../search/failureFolder.ts';
 import { notFound, soughtBy } from '../../arguments/findOption.ts';
-import { tellFailure } from '../../output/early.ts';
+import { tellFailure } from '../../stories/early.ts';
 import { brokenRecord } from '../../output/brokenRecord.ts';
 import { reportEntry } from '../../output/report/inquiry.ts';
 import type { FailureRecord } from '../../output/report/record.ts';

@@ -1,7 +1,8 @@
-/** A signal that comes after the story has been played. */
+/** A signal that comes while a command explains a failure. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { binary, folderWith } from '../../cli/host.ts';
@@ -30,16 +31,53 @@ steps:
   - { at: 17s, start: 3 }
 `;
 
-it('ends run while it looks for the cause of a failure, and leaves the history whole', async () => {
+/** Sends the signal when the command has named the violation. */
+async function interrupted(signal: NodeJS.Signals, ...words: readonly string[]) {
   const folder = folderWith({ 'long.yaml': story });
   onTestFinished(() => folder.remove());
-  const words = [binary, 'run', 'long.yaml', '--history', 'history.ndjson'];
-  const child = spawn(process.execPath, words, { cwd: folder.path, stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn(process.execPath, [binary, ...words], {
+    cwd: folder.path,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const [exited, out] = [once(child, 'exit'), text(child.stdout)];
-  await expect.poll(() => readdirSync(folder.path)).toContain('history.ndjson');
-  // The file gets its name a moment before the command stops listening.
-  const signals = setInterval(() => child.kill('SIGTERM'), 50);
-  expect(await exited.finally(() => clearInterval(signals))).toEqual([null, 'SIGTERM']);
-  expect(await out).not.toContain('zablab explain');
-  expect(readdirSync(folder.path).sort()).toEqual(['history.ndjson', 'long.yaml']);
+  let err = '';
+  child.stderr.on('data', (chunk: Buffer) => {
+    err += String(chunk);
+    // `run` names it before the end of the story, and the harm after that.
+    if (err.includes(words[0] === 'run' ? 'leads to' : 'is violated') && !child.killed) child.kill(signal);
+  });
+  expect(await exited).toEqual([130, null]);
+  const read = (name: string): string => readFileSync(join(folder.path, name), 'utf8');
+  return { out: await out, files: readdirSync(folder.path).sort(), read };
+}
+
+it('ends run while it looks for the cause of a failure, and leaves the history whole', async () => {
+  const { out, files } = await interrupted('SIGTERM', 'run', 'long.yaml', '--history', 'history.ndjson');
+  expect(out).not.toContain('ZOOKEEPER-1549');
+  expect(files).toEqual(['history.ndjson', 'long.yaml']);
 });
+
+it.each(['SIGINT', 'SIGTERM'] as const)(
+  'check reports the violation that it has found before a %s',
+  async (signal) => {
+    const { out, files, read } = await interrupted(
+      signal,
+      'check',
+      'long.yaml',
+      '--junit',
+      'r.xml',
+      '--json',
+    );
+    expect(JSON.parse(out)).toMatchObject({ interrupted: true, verdict: 'failed' });
+    expect(files).toEqual(['long.yaml', 'r.xml']);
+    expect(read('r.xml')).toMatch(/<failure[^]*<\/testsuites>/);
+  },
+);
+
+it.each(['explain', 'diagnose'])(
+  '%s, which has no results so far, gives the violation as JSON',
+  async (command) => {
+    const { out } = await interrupted('SIGTERM', command, 'long.yaml', '--json');
+    expect(JSON.parse(out)).toMatchObject({ interrupted: true, verdict: 'failed' });
+  },
+);

@@ -11,6 +11,7 @@ import { oneLine } from '../terminal/oneLine.ts';
 
 /** The report of a shorter run follows at once. */
 export const EVENTS_WORTH_A_LINE = 8_000;
+const EVENTS_OF_REPLAYS = 50_000;
 
 /** All cases of a story share one line. */
 const fileOf = (shown: string): string => shown.replace(/#[\w-]+$/, '');
@@ -38,8 +39,13 @@ export function tellRemark(
   if (isDue) context.io.stderr.write(`${found.line}\n`);
 }
 
-export const tellFailure = (shown: string, failure: Failure, context: Context): void =>
+/** A failure may come early in a long story. So it is also printed once the replays that explain it have had many events. */
+export function tellFailure(shown: string, failure: Failure, context: Context): void {
   tellRemark(shown, failureEntry(failure), failure.event, context);
+  context.io.afterEvents?.(EVENTS_OF_REPLAYS, () =>
+    tellRemark(shown, failureEntry(failure), Infinity, context),
+  );
+}
 
 /** For a run that is still going on. It says nothing of a violation that the story expects. */
 export function tellViolation(shown: string, story: RunDescription, run: ZabRun, context: Context): void {

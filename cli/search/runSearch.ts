@@ -56,8 +56,6 @@ export interface Searched {
   readonly evidence: Required<Pick<Evidence, 'account' | 'failures' | 'summary' | 'details'>>;
 }
 
-const STOP_TIMEOUT_MS = 3_000;
-
 /** @throws What a run throws. */
 export async function runSearch(
   subject: Subject,
@@ -70,7 +68,7 @@ export async function runSearch(
   const pool =
     around.pool ?? (options === null ? poolOfThisThread(() => subject, workers) : startPool(workers));
   const inPool: Subject['shrink'] = (drawn, property, shrinking) =>
-    shrinkInThread((task) => pool.shrink({ ...task, options, drawn, property }), shrinking, STOP_TIMEOUT_MS);
+    shrinkInThread((task) => pool.shrink({ ...task, options, drawn, property }), shrinking);
   const reports: FailureReport[] = [];
   const said: Remark[] = [];
   let worst: Pick<Summary, 'worstFaults'> = {};

@@ -8,6 +8,7 @@ import { wordsOf } from '../../files/changes.ts';
 import { configurationStory, knownSettingsIn } from '../../files/configurationStory.ts';
 import { openAll } from '../../stories/operatorFiles.ts';
 import { storyIn } from '../../stories/storySource.ts';
+import { tellResult } from '../../stories/early.ts';
 import { informed } from '../../output/strict.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
 import { diagnoseConfiguration } from './configuration.ts';
@@ -49,10 +50,12 @@ export async function diagnose(
     return ended(await diagnoseDisks(directories, ensemble, { ...options, out }, context));
   }
   context.progress.show(context.text({ id: 'progress.trying', params: {} }));
+  const played = story && playedStory(storyIn(story), options);
+  if (played !== undefined) tellResult(words.join(' '), played.result, context);
   const { remedied, accountOf } =
-    story === undefined
+    played === undefined
       ? diagnoseConfiguration(files, options, context)
-      : printDiagnosis(words, playedStory(storyIn(story), options), options, context);
+      : printDiagnosis(words, played, options, context);
   if (remedied !== null) out?.write(remedied);
   return informed(options, accountOf, context);
 }

@@ -12,7 +12,7 @@ import { conflict, requireTaken } from '../../arguments/values.ts';
 import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
 import { requireNoOtherContent } from '../../files/outputKinds.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
-import { errorOf, Interruption } from '../../search/fuzzTask.ts';
+import { errorOf } from '../../search/fuzzTask.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
@@ -147,7 +147,6 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
     if (failed !== undefined) throw new InternalError(failed.fault, only(failed.group.first.index));
     return done.summary.isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
   } catch (error) {
-    if (error instanceof Interruption) return EXIT.interrupted;
     if (error instanceof InternalError || inputErrorLine(error, context.language) !== null) throw error;
     throw new InternalError(error, ['fuzz', ...setting.drawOptions]);
   }

@@ -311,9 +311,9 @@ export function isBehind(bug: KnownBug, run: Story, effects: Effects, budget: Bu
   );
 }
 
-/** @returns Whether the effects need this bug, in a story that has no other bugs than those of its release. It takes at most two runs. */
+/** @returns Whether the effects need this bug, and not only another known bug of the release. It takes at most two runs. */
 export function needsBug(name: string, run: Story, effects: Effects): boolean {
-  if (fixesIn(run).length === 0) return true;
+  if (others([...fixesIn(run), ...openBugsIn(run)], [name]).length === 0) return true;
   const longer = { ...run, untilUs: Math.max(effects.atUs, graceEndUs(effects, run)) };
   const answerFor = askingAbout(longer, effects, budgetOfBlame());
   return (

@@ -23,7 +23,7 @@ const brokenBy: { readonly [Guard in GuardName]?: readonly VariantName[] } = {
   leftOver: ['ZOOKEEPER-4882', 'ZOOKEEPER-5094'],
   oldAck: ['ack-outlives-log'],
   stored: ['config-write-may-fail', 'deleted-log-stays-open', 'ZOOKEEPER-4882'],
-  staysDown: ['leads-without-epoch', 'ZOOKEEPER-5094'],
+  staysDown: ['leads-without-epoch', 'ZOOKEEPER-4882', 'ZOOKEEPER-5094'],
 };
 
 export const isBrokenByBug = (config: { readonly variants: Variants }, guard: GuardName): boolean =>

@@ -35,6 +35,8 @@ const settings = {
     grownYoungGeneration,
     lateFullCollection,
   ],
+  /** A short run and its replays are over before most compiled code would pay for itself. */
+  shortRun: ['--invocation-count-for-maglev=4000', '--invocation-count-for-turbofan=60000', oneScavenger],
   longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
   /** While the search goes deeper, all worlds are kept. */
   exploration: [noPretenuring],

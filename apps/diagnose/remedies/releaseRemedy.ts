@@ -1,7 +1,7 @@
 /** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
 import { isEarlier, isSameLine, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
-import { isRelease } from '../../../model/nearestRelease.ts';
+import { publishedReleases } from '../../../model/nearestRelease.ts';
 import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { type Change, changed, type Tried, type Trials } from './trials.ts';
@@ -34,7 +34,10 @@ export function releaseRemedy(trials: Trials, { hasBug = false } = {}): ReleaseR
     const bug = knownBugBehind(resolveScenario(story), violation.property);
     if (bug === null || bug.fixedIn === null) return null;
     const next = nextFixing(bug.names, release);
-    const ofLine = isRelease(next) && isSameLine(next, release) ? [next] : [];
+    // The first with the fix may bring another bug: 3.4.11 has ZOOKEEPER-2845.
+    const ofLine = publishedReleases().filter(
+      (later) => next !== null && isSameLine(later, release) && !isEarlier(later, next),
+    );
     return trials.first([...new Set([...ofLine, bug.fixedIn, DEFAULT_RELEASE])].map(changeTo));
   }
   const newest = trials.first([changeTo(DEFAULT_RELEASE)]);

@@ -58,7 +58,7 @@ it('a server that has exited is not shrunk to one that was killed', async () => 
   expect((await typed('shrink', 'exit.yaml')).out).toContain('fillDisk: 1');
 });
 
-it('a long story does not pass where a short one has no verdict', async () => {
+it('a long story fails by a bug of a release that is not modelled', async () => {
   const { code, out } = await typed('run', 'long.yaml');
   expect([code, out]).toEqual([1, expect.stringContaining('ZooKeeper 3.6.0')]);
 });

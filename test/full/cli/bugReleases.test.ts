@@ -92,15 +92,15 @@ it('the page names the releases with the fix, and not the one that it runs for t
 describe('diagnose', () => {
   it('advises no release in which the story meets another bug, or that is older than the fix', async () => {
     const text = await printed('diagnose', 'old.yaml');
-    expect(text).toContain('Upgrade from 3.5.9 to 3.9.5');
+    expect(text).toContain('Upgrade from 3.5.9 to 3.10.0');
     expect(text).toContain('ZOOKEEPER-3911, fixed in 3.5.10, 3.6.3 and 3.7.0');
     expect(await printed('diagnose', 'old.yaml', '--release', '3.5.10')).toContain(
       'Upgrade from 3.5.10 to 3.9.3',
     );
   });
 
-  it('advises the next release of the same line, and says which one the model ran', async () => {
-    expect(await printed('diagnose', 'older.yaml')).toContain('Upgrade from 3.4.9 to 3.4.11:');
+  it('advises the first release of the same line in which the story goes well', async () => {
+    expect(await printed('diagnose', 'older.yaml')).toContain('Upgrade from 3.4.9 to 3.4.12:');
   });
 
   it('does not blame a release for a bug of the nearest modelled one', async () => {
@@ -108,7 +108,7 @@ describe('diagnose', () => {
     const text = await printed(...argv);
     expect(text).not.toContain('known bug');
     expect(text).not.toContain('Upgrade');
-    expect(JSON.parse(await printed(...argv, '--json'))).toMatchObject({ knownBug: null });
+    expect(JSON.parse(await printed(...argv, '--json'))).toMatchObject({ verdict: 'passed', remedy: null });
   });
 
   it('heeds the release that a log names', async () => {

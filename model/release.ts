@@ -130,6 +130,7 @@ const of362: ReleaseRules = { ...of36, ...oldSynchronisation, name: '3.6.2', own
 const of3510: ReleaseRules = {
   ...of36,
   name: '3.5.10',
+  'variant ZOOKEEPER-3145': true,
   ownLookup: 'shared',
   connectRetryMs: 1_000,
   connectWithinSyncLimit: true,
@@ -168,6 +169,7 @@ const of349: ReleaseRules = {
   countsUnlisted: true,
   knowsReconfig: false,
   name: '3.4.9',
+  'variant ZOOKEEPER-3125': true,
   newLeaderSteps: ['mark', 'snapshot', 'epoch', 'unmark', 'ack'],
   honoursEpochMark: true,
   zxidSetAtDiff: true,
@@ -207,6 +209,7 @@ const of3414: ReleaseRules = {
 const of346: ReleaseRules = {
   ...of349,
   name: '3.4.6',
+  'variant ZOOKEEPER-3125': undefined,
   reloadsUnlessRunning: true,
   exitsWithoutLog: true,
   looksUpNames: 'atStart',

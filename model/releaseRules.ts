@@ -37,7 +37,7 @@ export type ModelledRelease = (typeof releases)[number];
 /** The first load of the page needs it without the rules of each release. */
 export const DEFAULT_RELEASE: ModelledRelease = '3.10.0';
 
-/** A published release. The rules of one that is not modelled are derived (`bugs/ownRules.ts`). */
+/** A published release. The rules of one that is not modelled are derived (`bugs/derivations.ts`). */
 export type Release = `3.${number}.${number}`;
 
 export interface ReleaseRules {

@@ -3,7 +3,8 @@ import { DEFAULT_RELEASE, type Release, releases } from '../release.ts';
 import { hasBug, hasFix, isEarlier, originOf } from './affected.ts';
 import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
-import { ruleOfVariant, rulesOf, variantsWithoutRule } from './ownRules.ts';
+import { variantsWithoutRule } from './derivations.ts';
+import { ruleOfVariant, rulesOf } from './ownRules.ts';
 import { variantNames } from './variants.ts';
 
 interface NamedFix extends Omit<Fix, 'order'> {

@@ -5,7 +5,7 @@
  * asks `isOn`, so a search for the name finds both.
  */
 import type { VariantName } from './all.ts';
-import { openBugs, variantNames } from './names.ts';
+import { shippedBugs, variantNames } from './names.ts';
 
 export type { VariantName };
 export { openBugs, variantNames } from './names.ts';
@@ -16,7 +16,7 @@ export type Variants = { readonly [Name in VariantName]?: true };
 export const isOn = (context: { readonly variants: Variants }, name: VariantName): boolean =>
   context.variants !== NONE && context.variants[name] === true;
 
-/** Whether a bug is on that the newest release does not have. */
+/** Whether a bug is on that no modelled release has. */
 export const isAnyInjected = (context: { readonly variants: Variants }): boolean =>
   context.variants !== NONE && withInjected.has(context.variants);
 
@@ -37,7 +37,7 @@ export function variantsNamed(names: readonly string[]): Variants {
     const variant = variantNames.find((known) => known === name);
     if (variant === undefined) throw new RangeError(`there is no variant "${name}"`);
     on[variant] = true;
-    if (!openBugs.includes(variant)) withInjected.add(on);
+    if (!shippedBugs.includes(variant)) withInjected.add(on);
   }
   return on;
 }

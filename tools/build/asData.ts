@@ -8,6 +8,7 @@ import { normalizePath, type Plugin } from 'vite';
 const COMPUTED = [
   'model/bugs/breaks.ts',
   'model/bugs/catalogue.ts',
+  'model/bugs/derivations.ts',
   'model/bugs/histories.ts',
   'model/bugs/names.ts',
   'model/bugs/sentences.ts',

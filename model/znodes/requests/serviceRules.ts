@@ -4,8 +4,7 @@
  * Source: the tagged sources of `PrepRequestProcessor`, `FinalRequestProcessor`, `MultiOperationRecord`, `WatchManager`, `Request`.
  */
 import type { Membership } from '../../configuration/membership.ts';
-import { ofRequests } from '../../bugs/differences.ts';
-import { derivedRules, rulesByRelease } from '../../bugs/ownRules.ts';
+import { rulesByRelease } from '../../bugs/ownRules.ts';
 import type { ModelledRelease } from '../../release.ts';
 import type { Variants } from '../../bugs/variants.ts';
 import type { RequestType } from './request.ts';
@@ -185,7 +184,7 @@ const rules: Readonly<Record<ModelledRelease, ServiceRules>> = {
   '3.10.0': of3100,
 };
 
-export const serviceRulesOf = rulesByRelease(rules, (release) => derivedRules(release, rules, ofRequests));
+export const serviceRulesOf = rulesByRelease(rules, 'ofRequests');
 
 /** What a server is configured to do, in `zoo.cfg` or by a system property. */
 export interface ServiceSettings {

@@ -106,9 +106,6 @@ ZooKeeper has fixed these bugs. You can inject each of them by its name, with \`
 
 ${realBugs(fixed)}
 
-ZOOKEEPER-3125 and ZOOKEEPER-3145 appear only if you inject them. zablab's simulation of an old release does not have these two bugs, although
-the real release does.
-
 ## Bugs that only old releases have
 
 A story cannot inject these bugs under \`variants\`. To simulate one of them, choose a [release](releases.md) that has it.

@@ -69,7 +69,6 @@ So 3.4.12 is 3.4.14 with ZOOKEEPER-2959. The same holds for these changes of req
 ${table(['change', 'before it', 'first releases with it'], requestRows)}
 
 \`zablab list 3.6.2\` names the known bugs of a release that its simulation lacks. A warning names those that its neighbour never had or has fixed.
-Only an injected ZOOKEEPER-3125 is simulated in 3.4.
 
 A number that zablab does not know is refused, unless it begins with \`~\`: \`~3.9.8\` runs 3.9.7, and \`~4.0\` the default, with a warning. \`~3.6\` is the newest of that line.
 

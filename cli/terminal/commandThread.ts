@@ -7,8 +7,8 @@ import { Interruption } from './errors.ts';
 import type { Io, Output } from './io.ts';
 import { SHARED, type ThreadData, type ThreadMessage } from './supervisor.ts';
 
-/** A command that listens has so long to stop by itself, and as long again after each `Interruption` that it catches. */
-const GRACE_MS = 400;
+/** A command that listens has so long to stop by itself, and half of that after each `Interruption` that it catches. */
+const GRACE_MS = 800;
 
 /** From here on, an interruption ends each run of this thread with an `Interruption`. */
 export function threadIo(port: MessagePort, { outputs, shared }: ThreadData): Io {
@@ -26,7 +26,7 @@ export function threadIo(port: MessagePort, { outputs, shared }: ThreadData): Io
     Atomics.store(shared, SHARED.noticed, 1);
     graceEndMs ??= performance.now() + (listeners.size > 0 ? GRACE_MS : 0);
     if (performance.now() < graceEndMs) return true;
-    graceEndMs = performance.now() + GRACE_MS;
+    graceEndMs = performance.now() + GRACE_MS / 2;
     throw new Interruption();
   });
   const deliver = (): void => {

@@ -155,6 +155,13 @@ export class Trace {
     return holds === undefined ? row : Object.assign(row, { holds });
   }
 
+  /** For a reader that passes over most rows. @param i - Of a row that is kept. */
+  kindOf(i: number): string {
+    const position = i - this.firstRow;
+    const { columns } = this.chunks[position >> BITS] as Chunk;
+    return this.kinds[columns[(position & (SIZE - 1)) * COLUMNS + 1] as number] as string;
+  }
+
   *rows(): IterableIterator<TraceRow> {
     for (let i = this.firstRow; i < this.firstRow + this.count; i++) yield this.row(i) as TraceRow;
   }

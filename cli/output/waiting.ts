@@ -16,9 +16,9 @@ export type Waits = Readonly<Record<'earlier' | 'atEnd', readonly Waiting[]>>;
 
 export const NO_WAITS: Waits = { earlier: [], atEnd: [] };
 
-/** @param begin - Gives the attempts at the beginning of the run, or at its end. */
+/** @param begin - Gives the attempts no later than at a time, or else at the end of the run. */
 export function findWaits(
-  begin: () => Attempts,
+  begin: (atUs: number) => Attempts,
   { outages, endedAtUs }: Pick<RunResult, 'outages' | 'endedAtUs'>,
   late: readonly LateServer[],
 ): Waits {
@@ -32,9 +32,11 @@ export function findWaits(
     .sort((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs));
   const isOpen = outages.at(-1)?.untilUs === null || late.some(({ untilUs }) => untilUs === endedAtUs);
   if (longest === undefined && !isOpen) return NO_WAITS;
-  const attempts = begin();
+  const attempts = begin(longest?.fromUs ?? endedAtUs);
   const earlier =
-    longest === undefined || attempts.run.world.nowUs > 0 ? [] : waitingDuring(attempts, longest);
+    longest === undefined || attempts.run.world.nowUs > longest.fromUs
+      ? []
+      : waitingDuring(attempts, longest);
   // So does the line of a leader that was lost, while the servers had not noticed.
   const isNews = earlier.some(
     ({ waitsFor }) => !['commits', 'acknowledgements', 'itself'].includes(waitsFor),

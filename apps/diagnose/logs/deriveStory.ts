@@ -4,6 +4,8 @@
  */
 import { nearestModelled } from '../../../model/nearestRelease.ts';
 import { isRelease } from '../../../model/nearestRelease.ts';
+import { chronicleOf } from '../../../scenarios/run/chronicle.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { AuthoredServerList } from '../../../scenarios/story/authored/authoredEnsemble.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
@@ -72,7 +74,10 @@ export function deriveStory(timeline: Timeline): DerivedStory | null {
         const { story: base, zeroAt } = storyOf(part, repairMs);
         const story = { ...base, network: { latency }, seed };
         const key = JSON.stringify(story);
-        const run = tried.has(key) ? null : measure(story, budget);
+        // The first story is written even if it disagrees, so it must reach its end.
+        const hasAnswer = (run: ZabRun): boolean =>
+          first !== null && !beginsLike(chronicleOf(run).elections, part);
+        const run = tried.has(key) ? null : measure(story, budget, { checks: 'none', hasAnswer });
         tried.add(key);
         if (run !== null && agrees(run, part)) return { story, agrees: true, zeroAt };
         if (run !== null) first ??= story;
@@ -168,14 +173,14 @@ function firstDiskOf(
 /** A first election that is not delayed is no outage in the logs. */
 const FIRST_ELECTION_US = 3_000_000;
 
+/** Whether these are the first leaders of the logs. */
+const beginsLike = (elections: Measured['elections'], { reigns }: Timeline): boolean =>
+  elections.every(
+    ({ leader, epoch }, index) => reigns[index]?.id === leader && (reigns[index].epoch ?? epoch) === epoch,
+  );
+
 function agrees({ elections, outages, endedAtUs }: Measured, timeline: Timeline): boolean {
-  const { reigns } = timeline;
-  const sameLeaders =
-    elections.length === reigns.length &&
-    reigns.every(
-      ({ id, epoch }, index) =>
-        elections[index]?.leader === id && (epoch === null || elections[index].epoch === epoch),
-    );
+  const sameLeaders = elections.length === timeline.reigns.length && beginsLike(elections, timeline);
   const counted = outages.filter(
     (one) => one.cause.kind !== 'firstElection' || lastedUs([one], endedAtUs) > FIRST_ELECTION_US,
   );

@@ -6,11 +6,11 @@ import type { RunDescription } from '../../../scenarios/story/resolve/resolved.t
 import { clientIn, isService } from '../../../scenarios/story/resolve/clients.ts';
 import { serviceVerbs } from '../../../scenarios/story/verbs/znodes.ts';
 import { clientNumber } from '../../../scenarios/run/narration/processes.ts';
-import { beginRun } from '../../../scenarios/run/run.ts';
 import { establishedLeader } from '../../../scenarios/run/serverFacts.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { Action } from './texts.ts';
 import { longestWait } from './findCause.ts';
+import { runAt } from './measure.ts';
 import { expiredIn } from './problems.ts';
 import { type Change, changed, LOOP_EVENTS, type Tried, type Trials } from './trials.ts';
 import { numberOf } from '../../../scenarios/story/resolve/servers.ts';
@@ -52,13 +52,11 @@ function* restarts({ story, before, problem }: Trials): Generator<ActionChange |
   const times = [wait.fromUs + SECOND_US, ...repairs].map(
     (us) => (Math.ceil(us / SECOND_US) + 1) * SECOND_US,
   );
-  const run = beginRun(resolved, { isUnchecked: true });
   for (const atUs of [...new Set(times)]
     .filter((us) => us < wait.untilUs)
     .sort((a, b) => a - b)
     .slice(0, 3)) {
-    run.advance(atUs);
-    const { world } = run;
+    const { world } = runAt(resolved, before, atUs);
     // Behind a blocked port a restart helps only by luck.
     if (allInForce(world.states(), ['port']).length > 0) continue;
     const leader = establishedLeader(world.states());

@@ -1,5 +1,4 @@
 /** What ends a wait without a change of settings: ends all faults and starts all servers anew, then leaves out each step that a replay does not need. */
-import { beginRun } from '../../../scenarios/run/run.ts';
 import { kernelOf } from '../../../scenarios/run/waiting/obstacles.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { readIntervention } from '../../../scenarios/story/intervention/readIntervention.ts';
@@ -7,9 +6,9 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { InForce } from '../../../sim/faults/fault.ts';
 import { allInForce } from '../../../sim/faults/inForce.ts';
 import { longestWait } from './findCause.ts';
-import { isStuck, type Measured, measure, measuring } from './measure.ts';
+import { isStuck, type Measured, measure, measuring, runAt } from './measure.ts';
 import { problemsOf } from './problems.ts';
-import { type Budget, experiment, needed } from '../../../scenarios/run/experiment.ts';
+import { type Budget, experiment, needed, type Replay } from '../../../scenarios/run/experiment.ts';
 
 /** By the kind of thing: the step that ends its faults, as `--do` takes it. */
 const endings = ({ on: { process: id, peer } }: InForce): Partial<Record<string, string>> => ({
@@ -35,8 +34,7 @@ export function cureOf(story: Scenario, before: Measured, budget: Budget) {
   const atUs = 1e6 * Math.ceil((ended ? (ended.fromUs + ended.untilUs) / 2 : before.endedAtUs) / 1e6);
   const dueUs = atUs + (ended ? (ended.untilUs - atUs) / 2 : 10e6 + 2_000 * initLimit * tickTime);
   const until = `${ended ? before.endedAtUs : 2 * dueUs - atUs}us`;
-  const run = beginRun(resolved, { isUnchecked: true });
-  run.advance(before.endedAtUs);
+  const run = runAt(resolved, before, before.endedAtUs);
   const { servers } = run.world;
   const faults = allInForce(run.world.states()).filter(
     ({ on, by }) => by.sinceUs <= atUs && [on.process, on.peer].every((id) => !id || servers.includes(id)),
@@ -50,9 +48,13 @@ export function cureOf(story: Scenario, before: Measured, budget: Budget) {
   });
   const endOf = ({ outages, waits }: Measured): number =>
     Math.max(atUs, ...[...outages, ...waits].map((one) => one.untilUs ?? dueUs));
-  const replay = measuring(
-    (after) => endOf(after) >= dueUs || after.violations.some(({ property }) => !violated.includes(property)),
-  );
+  const remains = (after: Measured): boolean =>
+    endOf(after) >= dueUs || after.violations.some(({ property }) => !violated.includes(property));
+  const unchecked = { checks: 'none', from: before.saved } as const;
+  const replay: Replay<Scenario> = (changed, eventsMax) => {
+    const first = measuring(remains, unchecked)(changed, eventsMax);
+    return first.fails === false ? measuring(remains)(changed, eventsMax) : first;
+  };
   const cures = (steps: readonly string[]) =>
     experiment(story, withSteps(steps), { replay, budget }) === 'gone';
   // A story cannot `start` a server that has exited by itself.
@@ -69,7 +71,9 @@ export function cureOf(story: Scenario, before: Measured, budget: Budget) {
   const steps = keeping(needed(optional, (some) => cures(keeping(some))));
   // A replay has played these steps to the end.
   const after =
-    budget.hasRunOut || steps.length === 0 ? null : measure(withSteps(steps)(story), { events: Infinity });
+    budget.hasRunOut || steps.length === 0
+      ? null
+      : measure(withSteps(steps)(story), { events: Infinity }, unchecked);
   if (after === null) return null;
   const ports = steps.includes('heal all') ? [...new Set(blocked)] : [];
   const down = servers.filter((id) => !after.running.includes(id));

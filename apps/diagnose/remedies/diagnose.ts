@@ -9,7 +9,7 @@ import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { RemedyMessage, Repair } from './texts.ts';
 import { actionRemedy } from './actionRemedy.ts';
 import { lostExpectations } from './harm.ts';
-import { type Measured, measure, NOTICEABLE_US } from './measure.ts';
+import { type Checked, type Measured, measureAsGiven, NOTICEABLE_US } from './measure.ts';
 import { type FoundRemedy, priceOf } from './price.ts';
 import { type Problem, problemsOf } from './problems.ts';
 import { releaseRemedy } from './releaseRemedy.ts';
@@ -50,6 +50,8 @@ interface DiagnoseOptions {
   readonly isQuick?: boolean;
   /** Whether a bug is behind a violation of the run; by default, fixes are tried to find that out. */
   readonly hasBug?: boolean;
+  /** The result of the story, if it has been run. */
+  readonly checked?: Checked | undefined;
   /** Whether a problem needs a remedy; by default each does. */
   readonly matters?: (problem: Problem, run: Measured) => boolean;
 }
@@ -64,7 +66,7 @@ export function diagnose(
   options: Options = {},
 ): Diagnosis | null {
   const budget = { events: eventsMax };
-  const before = measure(story, budget, { looksAhead: true });
+  const before = measureAsGiven(story, budget, options.checked);
   if (before === null) return null;
   const problems = problemsOf(before).filter((problem) => options.matters?.(problem, before) ?? true);
   const { hasBug = problems.length > 0 && isOfBug(story, before) } = options;

@@ -1,12 +1,14 @@
 /** Servers that run at the same time with different lists, and so count different quorums. */
-import { beginRun } from '../../../scenarios/run/run.ts';
 import { serverAt } from '../../../scenarios/run/serverFacts.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
+import { type Measured, runAt } from './measure.ts';
 
 /** @returns The lists at the earliest of these times at which they differ. */
-export function differentLists(resolved: ResolvedScenario, timesUs: readonly number[]) {
-  const run = beginRun(resolved, { isUnchecked: true });
-  for (const atUs of timesUs.toSorted((a, b) => a - b)) {
+export function differentLists(resolved: ResolvedScenario, measured: Measured, timesUs: readonly number[]) {
+  const sortedUs = timesUs.toSorted((a, b) => a - b);
+  if (sortedUs[0] === undefined) return null;
+  const run = runAt(resolved, measured, sortedUs[0]);
+  for (const atUs of sortedUs) {
     run.advance(atUs);
     const running = resolved.run.ensemble.servers.flatMap(({ id }) => serverAt(run.world.states(), id) ?? []);
     const lists = new Map<string, Record<'readers' | 'listed' | 'observers', readonly number[]>>();

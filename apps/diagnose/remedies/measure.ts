@@ -1,23 +1,38 @@
 /** Runs a story without a trace and measures what its clients saw: waits, lost sessions, lost writes. */
 import { counterOf, type EnsembleServer, quorumSystemOf } from '../../../model/index.ts';
-import { isAbout } from '../../../model/properties/all.ts';
+import { isAbout, properties as builtIn } from '../../../model/properties/all.ts';
 import { AssertionError, type ProcessId } from '../../../sim/index.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { clip } from '../../../scenarios/story/syntax/time.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import { type Chronicle, chronicleOf, type ElectionEntry } from '../../../scenarios/run/chronicle.ts';
+import {
+  type Chronicle,
+  chronicleOf,
+  type ElectionEntry,
+  isVerdict,
+} from '../../../scenarios/run/chronicle.ts';
 import { type AnsweredWrite, treeHas, writesAnsweredIn } from '../../../scenarios/run/answeredWrites.ts';
 import { lacks } from '../../../scenarios/run/harm/lostWrite.ts';
 import { serverAt } from '../../../scenarios/run/serverFacts.ts';
-import type { ExpectationResult } from '../../../scenarios/run/expectations/expectationResult.ts';
-import { type Outage, outagesOf, type RivalLeaders } from '../../../scenarios/run/outages/outages.ts';
+import {
+  type ExpectationResult,
+  expectationsOf,
+} from '../../../scenarios/run/expectations/expectationResult.ts';
+import {
+  isOutageRecord,
+  type Outage,
+  outagesOf,
+  type RivalLeaders,
+} from '../../../scenarios/run/outages/outages.ts';
 import { beginRun } from '../../../scenarios/run/run.ts';
-import { factsOf, type RunResult } from '../../../scenarios/run/runResult.ts';
-import type { ZabRun } from '../../../scenarios/run/runWith.ts';
+import { beginOrResume, type SavedStates, withSaved } from '../../../scenarios/run/savedStates.ts';
+import type { RunResult } from '../../../scenarios/run/runResult.ts';
+import type { RunParts, ZabRun } from '../../../scenarios/run/runWith.ts';
 import { type DiscardedSpan, discardedBy, type History } from '../disks/histories.ts';
 import { type LateServer, waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
+import { eventsLeftOut, playInStages } from './stages.ts';
 import type { Effect, Fate } from './texts.ts';
 import { endAheadOf, isProcedure } from '../../../scenarios/run/steadyEnd.ts';
 import { type SessionFate, sessionsOf, sessionsProperty } from './sessionRecord.ts';
@@ -37,6 +52,12 @@ export interface Measured {
   readonly waits: readonly LateServer[];
   readonly endedAtUs: number;
   readonly events: number;
+  /** The events so far, at fixed shares of the story's time. */
+  readonly eventsByStage: readonly number[];
+  /** Set if the run has ended before the story, since it had its answer. */
+  readonly isPartial?: true;
+  /** Set if that was asked for: states of the run, at which a change of its steps can begin. */
+  readonly saved?: SavedStates;
   /** Time in outages. */
   readonly outageUs: number;
   /** The part of it in which no quorum of servers ran and was connected. */
@@ -115,19 +136,60 @@ export function timesOf(before: Measured, after: Measured, late: readonly Proces
   return { beforeUs: endedUs(before), afterUs: endedUs(after), late, ...((wasOpen || isOpen) && { open }) };
 }
 
+/** What a run of the same story with all properties has found. */
+export type Checked = Pick<RunResult, 'events' | 'endedAtUs' | 'properties' | 'expectations'>;
+
+/** For a run that is only looked at. */
+export const UNCHECKED = { isUnchecked: true, isIncomparable: true } as const;
+
+/** The built-in properties take half of the time of a run, and change none of its events. */
+const CHECKS = {
+  all: { properties: [sessionsProperty] },
+  losses: {
+    isUnchecked: true,
+    properties: [...builtIn.filter(({ name }) => isAbout(name, 'loss')), sessionsProperty],
+  },
+  none: { isUnchecked: true, properties: [sessionsProperty] },
+} as const satisfies Record<string, RunParts>;
+
+export interface MeasureOptions {
+  readonly looksAhead?: boolean;
+  /** The properties whose violations it has; all by default. */
+  readonly checks?: keyof typeof CHECKS;
+  /** Its verdicts take the place of the run's own. */
+  readonly checked?: Checked | undefined;
+  /** Ends the run early. Its budget still pays for the whole story, so that it limits how many stories are tried. */
+  readonly hasAnswer?: (run: ZabRun) => boolean;
+  /** Whether to save the state at the end of a stage. */
+  readonly saves?: (run: ZabRun, last: ZabRun | undefined) => boolean;
+  /** States of a story that is the same up to some time. */
+  readonly from?: SavedStates | undefined;
+}
+
 /** @returns Null if the story is invalid, or needs more events than the budget has. */
-export function measure(story: Scenario, budget: Budget, { looksAhead = false } = {}): Measured | null {
+export function measure(story: Scenario, budget: Budget, options: MeasureOptions = {}): Measured | null {
+  const { looksAhead = false, checks = 'all', hasAnswer, saves } = options;
   if (budget.events <= 0) return null;
   try {
-    const resolved = resolveScenario(story);
-    const run = beginRun(resolved, { properties: [sessionsProperty], stopsLoops: true });
-    let isWhole = reaches(run, resolved.run.untilUs, budget.events);
+    const given = resolveScenario(story);
+    const resolved = { ...given, run: withSaved(given.run, options.from) };
+    const run = beginOrResume(resolved.run, { ...CHECKS[checks], stopsLoops: true, isIncomparable: true });
+    const states: ZabRun[] = [];
+    const staged = playInStages(run, resolved.run.untilUs, budget.events, () => {
+      if (run.waits.length === 0 && saves?.(run, states.at(-1)) === true) states.push(run.fork());
+      return hasAnswer?.(run) ?? false;
+    });
+    let isWhole = staged.end === 'reached';
     // A change that only holds up a procedure has not prevented the outages of its later steps.
     while (isWhole && !looksAhead && isProcedure(story) && run.isStepDue(Infinity))
       isWhole = reaches(run, run.nextUs + UNTIL_AFTER_LAST_STEP_US, budget.events);
-    budget.events -= run.world.eventCount;
-    if (!isWhole) return null;
-    const whole = measured(resolved, run);
+    budget.events -= run.world.eventCount + eventsLeftOut(staged);
+    if (!isWhole && staged.end !== 'answered') return null;
+    const whole = {
+      ...measured(resolved, run, staged.eventsByStage, options.checked),
+      ...(states.length > 0 && { saved: { story: resolved.run, states } }),
+    };
+    if (!isWhole) return { ...whole, isPartial: true };
     return looksAhead ? withCutShort({ ...whole, lost: lostIn(resolved, whole) }, run) : whole;
   } catch (error) {
     if (error instanceof ScenarioError || error instanceof AssertionError) return null;
@@ -135,10 +197,39 @@ export function measure(story: Scenario, budget: Budget, { looksAhead = false } 
   }
 }
 
+/**
+ * For the story itself, which is compared with its changes.
+ *
+ * @param checked - Spares the properties. A capsule may have played differently from its story, which is then checked, too.
+ */
+export function measureAsGiven(story: Scenario, budget: Budget, checked?: Checked): Measured | null {
+  const { events } = budget;
+  const options = { looksAhead: true, saves: isWorthSaving };
+  if (checked !== undefined) {
+    const run = measure(story, budget, { ...options, checks: 'none', checked });
+    if (run === null || (run.events === checked.events && run.endedAtUs === checked.endedAtUs)) return run;
+    budget.events = events;
+  }
+  return measure(story, budget, options);
+}
+
+/** Fewer are played again in no time. */
+const EVENTS_BETWEEN_STATES = 4_000;
+
+const isWorthSaving = ({ world }: ZabRun, last: ZabRun | undefined): boolean =>
+  world.eventCount - (last?.world.eventCount ?? 0) >= EVENTS_BETWEEN_STATES;
+
+/** @returns The run of a measured story at a time, without the built-in properties. */
+export function runAt({ run: story }: ResolvedScenario, { saved }: Measured, atUs: number): ZabRun {
+  const run = beginOrResume({ ...withSaved(story, saved), untilUs: atUs }, UNCHECKED);
+  run.advance(atUs);
+  return run;
+}
+
 /** Plays the story again, if it loses something. */
 function lostIn(resolved: ResolvedScenario, whole: Measured): NonNullable<Measured['lost']> {
   if (!whole.violations.some(({ property }) => isAbout(property, 'loss'))) return [];
-  const run = beginRun(resolved, { isUnchecked: true });
+  const run = beginRun(resolved, UNCHECKED);
   const answers: AnsweredWrite[] = [];
   const stopped = resolved.run.ensemble.servers.flatMap(({ id }) => (whole.running.includes(id) ? [] : id));
   const lastTrees = new Map<ProcessId, Parameters<typeof lacks>[0]>();
@@ -186,18 +277,25 @@ function withCutShort(whole: Measured, run: ZabRun): Measured {
 
 /** For an experiment. @param remains - Whether a run still has the problem. */
 export const measuring =
-  (remains: (run: Measured) => boolean): Replay<Scenario> =>
+  (remains: (run: Measured) => boolean, options?: MeasureOptions): Replay<Scenario> =>
   (story, eventsMax) => {
     const left = { events: eventsMax };
-    const run = measure(story, left);
+    const run = measure(story, left, options);
     return { fails: run && remains(run), events: eventsMax - left.events, isCutShort: left.events < 0 };
   };
 
-function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
-  const { outages, rivalLeaders, endedAtUs, events, elections, expectations, properties } = factsOf(
-    resolved,
-    run,
-  );
+function measured(
+  resolved: ResolvedScenario,
+  run: ZabRun,
+  eventsByStage: readonly number[],
+  checked?: Checked,
+): Measured {
+  const { nowUs: endedAtUs, eventCount: events } = run.world;
+  const { outages, rivalLeaders } = outagesOf(run);
+  const { elections, writes } = chronicleOf(run);
+  const properties =
+    checked?.properties ?? run.verdicts().filter((one) => isVerdict(one) && !isOutageRecord(one));
+  const expectations = checked?.expectations ?? expectationsOf(resolved, run);
   const waits = waitsOf(run);
   const lateServers = waits.filter(({ fromUs, untilUs }) => untilUs - fromUs > NOTICEABLE_US);
   const outageUs = lastedUs(outages, endedAtUs);
@@ -212,6 +310,7 @@ function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
     waits,
     endedAtUs,
     events,
+    eventsByStage,
     outageUs,
     withoutQuorumUs,
     avoidableUs: outageUs - withoutQuorumUs + waitedUs(lateServers),
@@ -221,7 +320,7 @@ function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
     expectations,
     sessions: sessionsOf(run),
     running: resolved.run.ensemble.servers.flatMap(({ id }) => (run.world.isUp(id) ? id : [])),
-    writes: chronicleOf(run).writes,
+    writes,
     discarded: discardedIn(resolved.run.ensemble.servers, elections[0]?.leader),
   };
 }

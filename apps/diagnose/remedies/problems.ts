@@ -1,8 +1,11 @@
 /** What went wrong in a run, the worst first, and when a changed run has solved it. */
 import { isAbout } from '../../../model/properties/all.ts';
+import { waitsOf } from '../../../scenarios/run/outages/lateServers.ts';
+import { outagesOf } from '../../../scenarios/run/outages/outages.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import { lengthOf } from '../disks/histories.ts';
 import { lastedUs, type Measured, NOTICEABLE_US, waitedUs } from './measure.ts';
-import type { SessionFate } from './sessionRecord.ts';
+import { type SessionFate, sessionsOf } from './sessionRecord.ts';
 
 /**
  * `safety`: data were lost, or two leaders had quorums. `discarded`: transactions that may have been answered. `violation`: any other
@@ -13,7 +16,7 @@ export type Problem = 'safety' | 'discarded' | 'sessions' | 'outage' | 'late' | 
 /** A remedy saves at least this part of the time. */
 const WORTHWHILE = 0.4;
 
-export const expiredIn = ({ sessions }: Measured): readonly SessionFate[] =>
+export const expiredIn = ({ sessions }: Pick<Measured, 'sessions'>): readonly SessionFate[] =>
   sessions.filter(({ expiredUs }) => expiredUs !== null);
 
 export const losesData = ({ violations }: Measured): boolean =>
@@ -42,6 +45,29 @@ export const lateIn = ({ lateServers }: Pick<Measured, 'lateServers'>): readonly
 const saves = (savedUs: number, ofUs: number): boolean =>
   savedUs >= Math.max(NOTICEABLE_US / 2, ofUs * WORTHWHILE);
 
+function savesOutage(before: Measured, outageUs: number): boolean {
+  const electingUs = before.outageUs - before.withoutQuorumUs;
+  return saves(before.outageUs - outageUs, electingUs < NOTICEABLE_US ? before.outageUs : electingUs);
+}
+
+function savesWaits(before: Measured, waits: Measured['waits']): boolean {
+  const beforeUs = waitedUs(before.waits, lateIn(before));
+  return saves(beforeUs - waitedUs(waits, lateIn(before)), beforeUs);
+}
+
+/** Whether a run without the built-in properties shows if it has this problem. */
+export const showsUnchecked = (problem: Problem): boolean => problem !== 'safety' && problem !== 'violation';
+
+/** Whether a changed run already has too much of the problem, whatever follows. A wait that has not ended may still be taken back. */
+export function cannotSolve(problem: Problem, before: Measured, run: ZabRun): boolean {
+  const { nowUs } = run.world;
+  const hasEnded = ({ untilUs }: { readonly untilUs: number | null }): boolean => (untilUs ?? nowUs) < nowUs;
+  if (problem === 'outage')
+    return !savesOutage(before, lastedUs(outagesOf(run).outages.filter(hasEnded), nowUs));
+  if (problem === 'late') return !savesWaits(before, waitsOf(run).filter(hasEnded));
+  return problem === 'sessions' && expiredIn({ sessions: sessionsOf(run) }).length > 0;
+}
+
 export function solves(problem: Problem, before: Measured, after: Measured): boolean {
   switch (problem) {
     case 'safety':
@@ -52,17 +78,10 @@ export function solves(problem: Problem, before: Measured, after: Measured): boo
       return after.elections.length > 0 && lengthOf(after.discarded) === 0;
     case 'sessions':
       return expiredIn(after).length === 0 && after.sessions.length > 0;
-    case 'outage': {
-      const electingUs = before.outageUs - before.withoutQuorumUs;
-      return saves(
-        before.outageUs - after.outageUs,
-        electingUs < NOTICEABLE_US ? before.outageUs : electingUs,
-      );
-    }
-    case 'late': {
-      const beforeUs = waitedUs(before.waits, lateIn(before));
-      return saves(beforeUs - waitedUs(after.waits, lateIn(before)), beforeUs);
-    }
+    case 'outage':
+      return savesOutage(before, after.outageUs);
+    case 'late':
+      return savesWaits(before, after.waits);
   }
 }
 

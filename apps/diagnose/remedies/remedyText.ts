@@ -120,7 +120,8 @@ export function mistakeTexts(
   // Lists that are equal again by then are the cause only if the run goes well without the difference.
   const isOfLists = remedy?.kind === 'action' && remedy.action.do === 'sameLists';
   const stepsUs = resolved.run.steps.flatMap(({ moment }) => (moment.kind === 'at' ? moment.us + 1 : []));
-  const lists = differentLists(resolved, [shownUs]) ?? differentLists(resolved, isOfLists ? stepsUs : []);
+  const lists =
+    differentLists(resolved, before, [shownUs]) ?? differentLists(resolved, before, isOfLists ? stepsUs : []);
   const found: RemedyMessage[] = lists === null ? [] : [lists];
   const empty = servers.filter(({ disk }) => (disk?.zxid ?? 0) <= 0).map(({ id }) => id);
   const late = before.discarded.at(-1)?.holders;

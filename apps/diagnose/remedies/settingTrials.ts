@@ -33,6 +33,16 @@ export interface Trial {
 /** Limits whose unit is tickTime. */
 export const COUNTS_TICKS: readonly string[] = ['initLimit', 'syncLimit', 'connectToLearnerMasterLimit'];
 
+/** Settings that change few runs at all. Each has one value to try. */
+export const SELDOM_USED: readonly TriedSetting[] = [
+  'snapshotTrustEmpty',
+  'tcpKeepAlive',
+  'maxTimeToWaitForEpoch',
+  'cnxTimeout',
+  'connectToLearnerMasterLimit',
+  'snapCount',
+];
+
 /** A new leader that has waited for a minute will hardly get its quorum. */
 const LONG_MS = 60_000;
 

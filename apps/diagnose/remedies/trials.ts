@@ -8,8 +8,9 @@ import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts
 import { type FaultOutcome, tryCommonFaults } from './commonFaults.ts';
 import { doesHarm, lostExpectations } from './harm.ts';
 import { type Measured, measure, measuring } from './measure.ts';
-import { type Problem, problemsOf, solves, waitOf } from './problems.ts';
+import { cannotSolve, type Problem, problemsOf, showsUnchecked, solves, waitOf } from './problems.ts';
 import { type Budget, experiment } from '../../../scenarios/run/experiment.ts';
+import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import { unlessThrown } from '../../../sim/data/thrown.ts';
 
 export interface Change {
@@ -72,14 +73,36 @@ export class Trials {
     this.keepsExpectations = expectations === 'kept';
   }
 
-  run<Some extends Change>(change: Some | null): Tried<Some> | null {
-    const after = change && measure(change.story, this.budget);
+  /**
+   * @param waitUsMax - A change that leaves a longer wait is of no use to the caller.
+   * @returns The change with its run. That has the whole story and all properties, unless the change does not help or is of no use.
+   */
+  run<Some extends Change>(change: Some | null, waitUsMax = Infinity): Tried<Some> | null {
+    const after = change && this.measureChanged(change.story, waitUsMax);
     return change === null || after === null ? null : { ...change, after };
   }
 
+  /** Most changes do not help, which a part of the story shows without any property. */
+  private measureChanged(story: Scenario, waitUsMax: number): Measured | null {
+    const { problem, before, budget } = this;
+    const [{ events }, from] = [budget, before.saved];
+    if (showsUnchecked(problem)) {
+      const hasAnswer = (run: ZabRun): boolean => cannotSolve(problem, before, run);
+      const unchecked = measure(story, budget, { checks: 'none', hasAnswer, from });
+      if (unchecked === null || !this.solvesWithoutHarm(unchecked)) return unchecked;
+      if (waitOf(problem, before, unchecked) > waitUsMax) return unchecked;
+      budget.events = events;
+    }
+    return measure(story, budget, { from });
+  }
+
+  private solvesWithoutHarm(after: Measured): boolean {
+    return solves(this.problem, this.before, after) && !doesHarm(this.problem, this.before, after);
+  }
+
   helps({ after }: Tried<Change>): boolean {
-    const { problem, before } = this;
-    if (!solves(problem, before, after) || doesHarm(problem, before, after)) return false;
+    const { before } = this;
+    if (!this.solvesWithoutHarm(after)) return false;
     if (!this.keepsExpectations || lostExpectations(before, after).length === 0) return true;
     this.wasStoppedByExpectation = true;
     return false;
@@ -105,7 +128,7 @@ export class Trials {
   }
 
   outcomesOf(story: Scenario): readonly FaultOutcome[] {
-    const outcomes = this.outcomes.get(story.ensemble) ?? tryCommonFaults(story).outcomes;
+    const outcomes = this.outcomes.get(story.ensemble) ?? tryCommonFaults(story, 'losses').outcomes;
     this.outcomes.set(story.ensemble, outcomes);
     return outcomes;
   }
@@ -114,17 +137,20 @@ export class Trials {
   private holdsForOtherSeeds({ story, option }: Change): boolean {
     const { problem, budget } = this;
     if (this.before.events > LOOP_EVENTS) return true;
+    const options = { checks: problem === 'discarded' || !showsUnchecked(problem) ? 'all' : 'none' } as const;
     return OTHER_SEEDS.every((seed, index) => {
       // An action has a time of its own.
       const laterUs = option?.[0] === '--do' ? 0 : (index + 1) * REPAIRED_LATER_US;
       const key = `${seed} ${laterUs}`;
-      const before = this.withSeeds.get(key) ?? measure(varied(this.story, seed, laterUs), budget);
+      const before = this.withSeeds.get(key) ?? measure(varied(this.story, seed, laterUs), budget, options);
       this.withSeeds.set(key, before);
       if (before === null) return true;
-      const replay = measuring((after) =>
-        problem === 'outage' || problem === 'late'
-          ? waitOf(problem, this.before, after) > waitOf(problem, this.before, before) + BY_CHANCE_US
-          : problemsOf(after).includes(problem),
+      const replay = measuring(
+        (after) =>
+          problem === 'outage' || problem === 'late'
+            ? waitOf(problem, this.before, after) > waitOf(problem, this.before, before) + BY_CHANCE_US
+            : problemsOf(after).includes(problem),
+        options,
       );
       return experiment(story, (one) => varied(one, seed, laterUs), { replay, budget }) === 'gone';
     });
@@ -135,7 +161,9 @@ export class Trials {
     if (this.problem !== 'sessions') return true;
     const { untilUs } = resolveScenario(story).run;
     const longestUs = 1_000 * Math.max(0, ...after.sessions.map(({ grantedMs }) => grantedMs));
-    const longer = measure({ ...story, until: duration(untilUs + 2 * longestUs) }, this.budget);
+    const longer = measure({ ...story, until: duration(untilUs + 2 * longestUs) }, this.budget, {
+      checks: 'none',
+    });
     return longer !== null && solves('sessions', this.before, longer);
   }
 }

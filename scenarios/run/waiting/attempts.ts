@@ -2,7 +2,7 @@
 import { faultsOf } from '../../../sim/faults/inForce.ts';
 import { type ProcessId, Trace, type TraceRow } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
-import { beginNarration, narrate } from '../narration/narrate.ts';
+import { beginNarration, copyNarration, narrate } from '../narration/narrate.ts';
 import type { ZabRun } from '../runWith.ts';
 import { serverAt } from '../serverFacts.ts';
 import { kernelOf, obstaclesIn, obstaclesOn, type Reason, type Way } from './obstacles.ts';
@@ -12,6 +12,9 @@ export const REPLAYED_EVENTS_MAX = 500_000;
 /** A usual election is much shorter. */
 export const LONG_US = 5_000_000;
 const ROWS_KEPT = 4_000;
+
+/** Nearly all rows of a long run are of these kinds. No attempt, and no other line of a narration, depends on them. */
+const ROUTINE = new Set(['send', 'deliver', 'post', 'handOver', 'timerSet', 'timerFire', 'timerCancel']);
 
 /** Rows with which a server ends an attempt to start, lead or follow. The first of an attempt has its reason. */
 const ENDS =
@@ -23,7 +26,7 @@ const LOSSES = ['timeout', 'readTimeout', 'notSufficientFollowers', 'reconfigure
 
 export class Attempts {
   readonly run: ZabRun;
-  private readonly narration: ReturnType<typeof beginNarration>;
+  private narration: ReturnType<typeof beginNarration>;
   /** By server, and then by attempt: `role`, `exit`, `bind PORT`, `vote PEER`, or `PORT PEER` for a dial. */
   private readonly failed = new Map<ProcessId, Map<string, readonly Reason[]>>();
   /** Dials in progress, by connection. */
@@ -37,6 +40,16 @@ export class Attempts {
     this.run = run;
     this.narration = beginNarration(scenario);
     for (const id of run.world.servers) this.failed.set(id, new Map());
+  }
+
+  fork(): Attempts {
+    const fork = new Attempts(this.narration.scenario, this.run.fork());
+    fork.narration = copyNarration(this.narration);
+    for (const [server, own] of this.failed) fork.failed.set(server, new Map(own));
+    for (const [connection, way] of this.dials) fork.dials.set(connection, way);
+    for (const [server, stage] of this.stages) fork.stages.set(server, stage);
+    for (const [leader, atUs] of this.movedUs) fork.movedUs.set(leader, atUs);
+    return fork;
   }
 
   last(server: ProcessId, attempt: string): readonly Reason[] {
@@ -66,13 +79,24 @@ export class Attempts {
 
   play(untilUs: number, lastRow = Number.POSITIVE_INFINITY): this {
     const { world } = this.run;
-    for (let row = world.rowCount; row <= lastRow;) {
-      if (world.trace === null || world.trace.length > ROWS_KEPT) world.trace = new Trace(row);
-      const isOver = !this.run.step(untilUs);
-      while (row < world.rowCount) this.note(world.trace.row(row++) as TraceRow);
-      if (isOver) break;
-    }
+    while (world.rowCount <= lastRow && this.step(untilUs));
     return this;
+  }
+
+  /** As `step` of its run. @param kept - Gets the rows of that step, except the routine ones. */
+  step(untilUs: number, kept?: TraceRow[]): boolean {
+    const { world } = this.run;
+    const first = world.rowCount;
+    if (world.trace === null || world.trace.length > ROWS_KEPT) world.trace = new Trace(first);
+    const { trace } = world;
+    const hasStepped = this.run.step(untilUs);
+    for (let index = first; index < world.rowCount; index++) {
+      if (ROUTINE.has(trace.kindOf(index))) continue;
+      const row = trace.row(index) as TraceRow;
+      this.note(row);
+      kept?.push(row);
+    }
+    return hasStepped;
   }
 
   private note(row: TraceRow): void {

@@ -1,7 +1,7 @@
 /** `zablab diff` with runs, traces, and traces that cannot be run again. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Answer, folderWith, smallStory, zablab } from './terminal.ts';
 
 const folder = folderWith({ 'small.yaml': smallStory, 'small@home.yaml': smallStory });
@@ -27,6 +27,14 @@ beforeAll(async () => {
 });
 
 describe('equal runs', () => {
+  it('parses no row of a trace that this build would write again', async () => {
+    const parse = vi.spyOn(JSON, 'parse');
+    const { code } = await diff('one.ndjson', 'small.yaml');
+    const rows = parse.mock.calls.filter(([text]) => text.startsWith('{"i":'));
+    parse.mockRestore();
+    expect({ code, rows: rows.length }).toEqual({ code: 0, rows: 0 });
+  });
+
   it.each([
     ['fresh-five', 'fresh-five@1'],
     ['small.yaml', 'small.yaml@1'],

@@ -2,7 +2,6 @@
  * One of the two runs that `zablab diff` compares: executed, or read from a trace that cannot be executed
  * again.
  */
-import { comparableRow } from '../../../scenarios/run/comparableRow.ts';
 import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { Expectation, ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { checkScenario } from '../../../scenarios/story/shape/checkScenario.ts';
@@ -15,7 +14,7 @@ import { InputError } from '../../terminal/errors.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { type Changes, refuseChanges, wordsOf } from '../../files/changes.ts';
 import type { InputFile } from '../../files/inputFile.ts';
-import { type FoundHeader, readTrace } from './readTrace.ts';
+import { type FoundHeader, hasRows, headerOf, readTrace } from './readTrace.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { warnOfReleases } from '../../stories/warnings.ts';
 import { prepareRun, type PreparedRun, prepareStory } from '../../stories/prepareRun.ts';
@@ -116,13 +115,13 @@ function executed({ resolved, begin }: PreparedRun, path: string | null): Execut
 /** Executes a recorded run again if that gives the same rows: only an executed run has states to compare. */
 function recordedRun(file: InputFile): ComparedRun {
   const { shown } = file;
-  const header = readTrace(file, () => {});
+  const header = headerOf(file);
   const { version, build, story, seed, digest, events } = header;
   const own = buildName(ownVersion(), BUILD);
   const again = executeAgain(header, shown);
   const hasEarlierDefaults = !saysReleaseAndBugs(header.scenario);
   // A digest begins with the resolved story, which another build may spell otherwise.
-  if (again !== null && (again.digest === digest || build !== BUILD) && hasTheseRows(file, again))
+  if (again !== null && (again.digest === digest || build !== BUILD) && hasRows(file, again.rows()))
     return { ...again, hasEarlierDefaults };
   const rows: TraceRow[] = [];
   readTrace(file, (row) => rows.push(row));
@@ -131,16 +130,6 @@ function recordedRun(file: InputFile): ComparedRun {
       ? diffMessage('diff.notAsWritten', { path: shown, isStory: again !== null })
       : diffMessage('diff.otherVersion', { path: shown, version: buildName(version, build), own });
   return { kind: 'read', story, seed, digest, events, path: shown, rows, why, hasEarlierDefaults };
-}
-
-function hasTheseRows(file: InputFile, side: ExecutedRun): boolean {
-  const expected = side.rows()[Symbol.iterator]();
-  let areEqual = true;
-  readTrace(file, (row) => {
-    const next = expected.next();
-    areEqual &&= next.done !== true && comparableRow(next.value) === comparableRow(row);
-  });
-  return areEqual && expected.next().done === true;
 }
 
 /** @returns Null if the header does not contain a valid story, because the file was changed. */

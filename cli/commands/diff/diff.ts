@@ -85,6 +85,7 @@ function firstDifferentRow(a: Iterator<TraceRow>, b: Iterator<TraceRow>): PairOf
     const rowA = nextA.done === true ? null : nextA.value;
     const rowB = nextB.done === true ? null : nextB.value;
     if (rowA === null && rowB === null) return null;
+    if (JSON.stringify(rowA) === JSON.stringify(rowB)) continue;
     // Compared as JSON, where absent and undefined are the same.
     if (rowA === null || rowB === null || fieldsOf([rowA, rowB]).length > 0) return [rowA, rowB];
   }

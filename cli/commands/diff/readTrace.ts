@@ -1,5 +1,6 @@
 /** Reads a file written by `--trace`. Each line and their number are checked. */
 import { TRACE_VERSION, type TraceRow } from '../../../sim/index.ts';
+import { comparableRow } from '../../../scenarios/run/comparableRow.ts';
 import { currentName, withCurrentNames } from '../../../scenarios/story/oldNames.ts';
 import { TRACE_LINE_BYTES_MAX } from '../../../scenarios/run/readTraceStory.ts';
 import { count, fits, type Keyed, number, object, text } from '../../../scenarios/story/shape/typed.ts';
@@ -63,6 +64,28 @@ export function readTrace(file: InputFile, onRow: (row: TraceRow) => void): Foun
     throw new InputError(diffMessage('wrong.traceTruncated', params));
   }
   return header;
+}
+
+/** Counts the lines, without reading them as rows. @throws InputError as `readTrace` does, unless only the content of a row is wrong. */
+export function headerOf(file: InputFile): FoundHeader {
+  const lines = linesOf(file);
+  const { value: first } = lines.next();
+  const header = first && readHeader(first, file.shown);
+  const found = lines.reduce((whole, { end }) => whole + (end === 'newline' ? 1 : Number.NaN), 0);
+  return header !== undefined && found === header.rows ? header : readTrace(file, () => {});
+}
+
+/** Whether the lines after the header are these rows. A line that this build would write is not parsed. */
+export function hasRows(file: InputFile, rows: Iterable<TraceRow>): boolean {
+  const expected = rows[Symbol.iterator]();
+  for (const { text } of linesOf(file).drop(1)) {
+    const next = expected.next();
+    if (next.done === true) return false;
+    if (text === JSON.stringify(next.value)) continue;
+    const row = readRow(text, next.value.i);
+    if (row === null || comparableRow(row) !== comparableRow(next.value)) return false;
+  }
+  return expected.next().done === true;
 }
 
 function readHeader(line: Line, path: string): FoundHeader {

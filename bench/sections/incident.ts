@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type Row, row } from '../row.ts';
 import { scaled } from '../scale.ts';
+import { failover } from '../workloads/extras.ts';
 import {
   anyone,
   firstClient,
@@ -20,17 +21,6 @@ import {
 
 const ROUNDS = scaled(3);
 const IDS = [1, 2, 3];
-
-/** With the limits of ZooKeeper's sample file, which are zablab's defaults. */
-const story = `zablab: 3
-ensemble: { servers: 3, release: 3.8.0 }
-steps:
-  - { at: 0s, start: all }
-  - { at: 1s, write: { path: /before, value: x } }
-  - { at: 2s, pause: leader }
-  - { at: 14s, write: { path: /after, value: x, through: 1 } }
-expect: [{ answered: all }]
-`;
 
 interface Times {
   readonly wholeMs: number;
@@ -71,7 +61,7 @@ export async function incident(): Promise<readonly Row[]> {
 }
 
 function simulated(folder: string): Times {
-  writeFileSync(join(folder, 'story.yaml'), story);
+  writeFileSync(join(folder, 'story.yaml'), failover);
   const beganMs = performance.now();
   const run = spawnSync(process.execPath, [program, 'run', 'story.yaml', '--json'], {
     cwd: folder,

@@ -3,6 +3,7 @@ import { resolveScenario } from '../../../api/runs.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import type { OptionsOf, Words } from '../../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
+import { tuneEngine } from '../../terminal/engineSettings.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { configurationStory, knownSettingsIn } from '../../files/configurationStory.ts';
@@ -50,6 +51,7 @@ export async function diagnose(
     return ended(await diagnoseDisks(directories, ensemble, { ...options, out }, context));
   }
   context.progress.show(context.text({ id: 'progress.trying', params: {} }));
+  await tuneEngine('longRun');
   const played = story && playedStory(storyIn(story), options);
   if (played !== undefined) tellResult(words.join(' '), played.result, context);
   const { remedied, accountOf } =

@@ -1,4 +1,5 @@
 /** Which releases of ZooKeeper have a bug, and which fix it. They need not be modelled. */
+import { isEarlier, isSameLine, rankOf } from '../releaseOrder.ts';
 import { type Origin, origins } from './histories.ts';
 import type { History } from './record.ts';
 
@@ -27,14 +28,6 @@ export const withoutIssue = (bugs: readonly string[]): readonly string[] =>
   bugs.filter((bug) => originOf(bug)?.kind === 'open' && originOf(bug)?.jiraIds.length === 0);
 
 const VERSION = /^\d{1,3}\.\d{1,3}\.\d{1,3}$/;
-
-const rankOf = (release: string): number =>
-  release.split('.').reduce((rank, part) => rank * 1_000 + Number(part), 0);
-
-export const isEarlier = (a: string, b: string): boolean => rankOf(a) < rankOf(b);
-
-export const isSameLine = (a: string, b: string): boolean =>
-  Math.floor(rankOf(a) / 1_000) === Math.floor(rankOf(b) / 1_000);
 
 /** @param firsts - The first release of each line with a change. */
 function hasChange(firsts: readonly string[], release: string): boolean {

@@ -1,6 +1,7 @@
 /** A run of an old release can be repeated with one later fix alone, which shows whether that bug is the cause. */
 import { DEFAULT_RELEASE, type Release, releases } from '../release.ts';
-import { hasBug, hasFix, isEarlier, originOf } from './affected.ts';
+import { hasBug, hasFix, originOf } from './affected.ts';
+import { isEarlier } from '../releaseOrder.ts';
 import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
 import { variantsWithoutRule } from './derivations.ts';

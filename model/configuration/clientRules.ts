@@ -1,5 +1,5 @@
 /** What the Java client does differently by release. Simulated clients have the release of the ensemble. Source: `ClientCnxn`, `ZKClientConfig`. */
-import { isEarlier } from '../bugs/affected.ts';
+import { isEarlier } from '../releaseOrder.ts';
 import type { Release } from '../release.ts';
 
 export interface ClientRules {

@@ -4,7 +4,7 @@ import { hasDiskFailed, isFailureUnreported } from '../../sim/replay/lastCall.ts
 import { isAnyInjected } from '../bugs/variants.ts';
 import { FIRST_VERSION } from '../configuration/configuration.ts';
 import { configFilesOn, keepsFiles } from '../protocol/membership/files.ts';
-import { isEarlier } from '../bugs/affected.ts';
+import { isEarlier } from '../releaseOrder.ts';
 import { newestSnapshot, snapshotFile, type StoredRecord } from '../server/database/database.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { isSameRecord } from './chain.ts';

@@ -1,5 +1,5 @@
 /** Which four-letter words a server executes. */
-import { isEarlier } from '../bugs/affected.ts';
+import { isEarlier } from '../releaseOrder.ts';
 
 export const WHITELIST = '4lw.commands.whitelist';
 

@@ -1,11 +1,6 @@
 /** A bug in words: its mistake, its name, and the releases of ZooKeeper that introduced and fixed it. */
-import {
-  isEarlier,
-  LAST_CHECKED,
-  originOf,
-  releasesFixing,
-  withoutIssue,
-} from '../../model/bugs/affected.ts';
+import { LAST_CHECKED, originOf, releasesFixing, withoutIssue } from '../../model/bugs/affected.ts';
+import { isEarlier } from '../../model/releaseOrder.ts';
 import type { History } from '../../model/bugs/record.ts';
 import { mistakeSentences } from '../../model/bugs/sentences.ts';
 import { list } from './format.ts';

@@ -1,5 +1,5 @@
 /** What one release refuses in files that another release takes. */
-import { isEarlier } from '../../../model/bugs/affected.ts';
+import { isEarlier } from '../../../model/releaseOrder.ts';
 import { readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 import { type NamedRelease, releaseAsked, releaseMeant } from '../../../model/nearestRelease.ts';
 import { rulesOf } from '../../../model/bugs/ownRules.ts';

@@ -1,6 +1,7 @@
 /** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
-import { isEarlier, isSameLine, losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
+import { losesFixes, nextFixing } from '../../../model/bugs/affected.ts';
+import { isEarlier, isSameLine } from '../../../model/releaseOrder.ts';
 import { publishedReleases } from '../../../model/nearestRelease.ts';
 import { knownBugBehind } from '../../../scenarios/run/knownBug.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';

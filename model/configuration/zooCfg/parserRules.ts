@@ -3,7 +3,7 @@
  *
  * Source: `QuorumPeerConfig.parseProperties` in each tag from 3.4.5 to 3.10.0.
  */
-import { isEarlier } from '../../bugs/affected.ts';
+import { isEarlier } from '../../releaseOrder.ts';
 import type { Release } from '../../release.ts';
 import type { SettingKey } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** The known differences between the model and ZooKeeper that can decide a harm (docs/reference/limits.md), as a run shows them. */
-import { isSameLine } from '../../../model/bugs/affected.ts';
+import { isSameLine } from '../../../model/releaseOrder.ts';
 import type { StoredRecord } from '../../../model/server/database/database.ts';
 import type { Fault, TraceRow } from '../../../sim/index.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';

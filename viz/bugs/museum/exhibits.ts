@@ -1,5 +1,6 @@
 /** The bugs of the museum: one for each story of a bug, the gravest harm first. The build writes their values in place of this module. */
-import { isEarlier, originOf } from '../../../model/bugs/affected.ts';
+import { originOf } from '../../../model/bugs/affected.ts';
+import { isEarlier } from '../../../model/releaseOrder.ts';
 import { bugRecords, DEFAULT_RELEASE, hasBug, releases } from '../../../model/index.ts';
 import { claimNamed } from '../../../model/properties/all.ts';
 import { type DamageKind, harms } from '../../../model/properties/harm.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isEarlier } from '../../../../model/bugs/affected.ts';
+import { isEarlier } from '../../../../model/releaseOrder.ts';
 import { inferredFaults } from '../../../../apps/diagnose/logs/inferredFaults.ts';
 import { reportOf } from '../../../../apps/diagnose/logs/report.ts';
 import { timelineFrom } from './reading.ts';

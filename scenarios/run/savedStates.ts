@@ -71,7 +71,11 @@ export function beginOrResume(story: RunDescription, parts: RunParts = {}): ZabR
 const fixedPartOf = ({ ensemble, ...story }: RunDescription): object => ({
   ...story,
   ensemble: { ...ensemble, bugs: null, variants: null, rules: null },
-  ...{ seed: null, steps: null, untilUs: null, expectAtUs: null, breaks: null },
+  seed: null,
+  steps: null,
+  untilUs: null,
+  expectAtUs: null,
+  breaks: null,
   disk: { ...story.disk, sync: null },
 });
 

@@ -128,7 +128,9 @@ export interface Answers {
   readonly healing?: Said<
     { needsLaterSteps: boolean } & (NonNullable<Answer<'healing'>['after']> | { heals: null })
   >;
-  readonly procedure?: Said<Answer<'procedure'> & { beyond: Said<Answer<'beyond'>> | null }>;
+  readonly procedure?: Said<
+    Omit<Answer<'procedure'>, 'withoutIt' | 'isOfItsVoters'> & { beyond: Said<Answer<'beyond'>> | null }
+  >;
   readonly precaution?: Said<Omit<Answer<'precaution'>, 'search'>>;
 }
 

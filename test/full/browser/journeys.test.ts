@@ -235,8 +235,7 @@ describe('what is done to a run', () => {
       );
       expect(readAddress(new URL(page.url()).hash, '').interventions).toEqual([]);
       await page.keyboard.press('Shift+Z');
-      await shown(page);
-      expect(await digestOn(page)).toBe(digestOf(hash));
+      await expect.poll(() => digestOn(page), { timeout: 20_000 }).toBe(digestOf(hash));
 
       await page.goto(opener.url);
       await page.goto(opener.url + named);

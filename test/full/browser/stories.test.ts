@@ -14,7 +14,7 @@ import { resultOf } from '../../../scenarios/run/run.ts';
 import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { Trace } from '../../../sim/index.ts';
 import { oneIn } from '../../support/amount.ts';
-import { digestOn, follow, goTo, headline, leaderOn, Opener } from '../../browser/opener.ts';
+import { digestOn, follow, goTo, headline, leaderOn, Opener, TODAY } from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -87,9 +87,9 @@ function saidIn([state = '', phase = '', epoch = '', zxid = '']: readonly string
 }
 
 it('every story has the leader, digest, rows and servers that it has in Node, whichever way one scrubs', async () => {
-  await opener.onPage('#story=standalone&tab=servers', async (page) => {
+  await opener.onPage(`#story=standalone&tab=servers&${TODAY}`, async (page) => {
     for (const story of oneIn(6, stories)) {
-      const following = follow(page, `#story=${story.name}&tab=servers`);
+      const following = follow(page, `#story=${story.name}&tab=servers&${TODAY}`);
       const { result, lastRow, moments } = inNode(story);
       await following;
       await goTo(page, lastRow);

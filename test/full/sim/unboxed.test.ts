@@ -4,8 +4,8 @@ import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { binary } from '../../cli/host.ts';
 
-/** The clock of the world, an event, an effect and a message: most other times and epochs are copied from these. */
-const SMALL_FIELDS = ['nowUs', 'atUs', 'first', 'second', 'epoch'];
+/** The clock of the world takes the time of each event. Other times, such as `atUs`, also name fields of records that pass nothing on. */
+const SMALL_FIELDS = ['nowUs', 'first', 'second', 'epoch'];
 
 it('times and epochs stay small integers during a search', async () => {
   const search = 'fuzz --bugs fixed --runs 100 --seed t9 --workers 1'.split(' ');

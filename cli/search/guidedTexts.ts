@@ -85,7 +85,7 @@ export const english = {
     `${grouped(p.recovered)} of ${counted(p.checked, 'checked run')} recovered; --detail says more`,
   'guided.asked': () => 'other bug',
   'guided.others': (p: { properties: number }) =>
-    `${counted(p.properties, 'property was', 'properties were')} violated, and not by a known bug that this search leaves aside. No harm that is sought followed. To repeat the first such run:`,
+    `${counted(p.properties, 'property was', 'properties were')} violated, and no known bug of the release excuses that. No harm that is sought followed. To repeat the first such run:`,
   'guided.other': (p: { property: string; runs: number; first: number }) =>
     `${p.property}: ${p.runs === 1 ? `run ${p.first}` : `${counted(p.runs, 'run')}, first ${p.first}`}`,
 };

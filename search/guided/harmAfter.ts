@@ -11,13 +11,13 @@ import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import { HARMS } from './branch.ts';
-import { harmsAfter } from './shrinkToHarm.ts';
+import { harmsAfter, tidied } from './shrinkToHarm.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
 
 /** After the violation. A harm that the run's own steps bring about comes soon. */
 const EVENTS_OF_OWN_STEPS = 1_500;
 /** For continuations with more faults. */
-const EVENTS_OF_PURSUIT = 20_000;
+const EVENTS_OF_PURSUIT = 40_000;
 const SHRINK_ATTEMPTS = 200;
 
 /** @returns The gravest harm that the story does with its own steps. */
@@ -54,7 +54,8 @@ export function continuedToHarm(
   if (harms.length === 0 || !endangersData(bug)) return null;
   // The other added faults and requests would use up the events, and mostly repair the damage.
   const shrinking = { kept, limits: moves.limits, attemptsMax: SHRINK_ATTEMPTS };
-  const before = shrinkStory(story, property, shrinking)?.story ?? story;
+  const short = shrinkStory(story, property, shrinking);
+  const before = short === null ? story : tidied(short, property);
   const { reached } = pursue({ story: before, kept }, { property, harms, moves, events: EVENTS_OF_PURSUIT });
   const branchOf = failed.branchOf ?? story.seed ?? '1';
   return reached && { ...failed, story: reached.story, branchOf, cause: { harm: reached.harm, before } };

@@ -61,16 +61,16 @@ describe('a search without a file', () => {
   });
 
   it('fails for a new mistake that comes after a known bug', async () => {
-    const story = shipped('ZOOKEEPER-4882', 'no-step-down');
+    const story = shipped('ZOOKEEPER-4882', 'epoch-is-round');
     const later = [
-      { at: '20s', start: 'all' },
-      { at: '40s', isolate: 'leader' },
+      { at: '20s', kill: 3 },
+      { at: '40s', restart: 'all' },
     ] as const;
-    const longer = { ...story, steps: [...story.steps, ...later], until: '90s' };
+    const longer = { ...story, steps: [...story.steps, ...later], until: '50s' };
     const hidden = model.play({ story: longer, kept: 0 }).failure;
     const { failure, account } = await answer(longer);
     expect(hidden?.property).toMatch(/synced before/);
-    expect(failure?.property).not.toMatch(/synced before/);
+    expect(failure?.property).toBe('a new epoch is higher');
     expect(verdictOf(account)).toBe('failed');
   });
 

@@ -233,7 +233,10 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     badIn(summary.account).some(
       (entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated',
     );
-  const needsReason = summary.groups.length === 0;
+  // Without a report, the list of violations does not say that the story fails as it is written.
+  const needsReason =
+    summary.groups.length === 0 ||
+    (done.reports.length === 0 && badIn(summary.account).some(({ isAsWritten }) => isAsWritten));
   const rest = checked.failures.slice(done.reports.length).filter((one) => needsReason || !isListed(one));
   if (!summary.isInterrupted)
     print([

@@ -64,7 +64,7 @@ export const chinese: Translation<typeof english> = {
     `检查了 ${grouped(p.checked)} 次运行，${grouped(p.recovered)} 次已恢复；详见 --detail`,
   'guided.asked': () => '其他缺陷',
   'guided.others': (p) =>
-    `有 ${grouped(p.properties)} 条性质被违反，且不是由本次搜索不予追究的已知缺陷造成的，但没有导致所找的危害。查看其中一条的首次运行：`,
+    `有 ${grouped(p.properties)} 条性质被违反，且不能归因于该版本的已知缺陷，但没有导致所找的危害。查看其中一条的首次运行：`,
   'guided.other': (p) =>
     `${p.property}：${p.runs === 1 ? `运行 ${p.first}` : `${grouped(p.runs)} 次运行，首次为 ${p.first}`}`,
 };

@@ -66,7 +66,7 @@ it('says that it has found none, and fails for the violations that it has met', 
   const violated = await type(...search, '--bug', 'ack-before-sync');
   expect(violated.code).toBe(1);
   expect(violated.out).toMatch(
-    /without leading to a harm that is sought[^]*--only \d\n✗ proposals are synced before their ACK/,
+    /No\s+harm\s+that\s+is\s+sought\s+followed[^]*--only \d\n✗ proposals are synced before their ACK/,
   );
 });
 

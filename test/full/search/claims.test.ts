@@ -118,9 +118,15 @@ it('a story without requests has the added writes to lose', async () => {
 
 it('only the bug behind a failure accepts it', async () => {
   const run = await runWithBug();
-  const failureWith = async (bug: string) => (await play(claiming(old, { claim }, [bug]), run)).failure;
-  expect(await failureWith('ZOOKEEPER-4394')).toBeNull();
-  expect(await failureWith('ZOOKEEPER-2332')).toMatchObject({ property: 'no protocol violation' });
+  const bugsWith = async (bug: string) => {
+    const { account } = await play(claiming(old, { claim }, [bug]), run);
+    return {
+      accepted: account.flatMap(({ bugs }) => bugs ?? []),
+      known: account.flatMap(({ known }) => known?.bug ?? []),
+    };
+  };
+  expect(await bugsWith('ZOOKEEPER-4394')).toEqual({ accepted: ['ZOOKEEPER-4394'], known: [] });
+  expect(await bugsWith('ZOOKEEPER-2332')).toEqual({ accepted: [], known: ['ZOOKEEPER-4394'] });
   const subject = storySubject(rolling);
   expect(
     await bugsToAccept(subject, { story: drawnStory('twoOldBugs'), kept: rolling.steps.length }, [

@@ -127,12 +127,13 @@ it.each(
   expect([code, (out + err).replaceAll(/\s+/g, ' ')]).toEqual([expected, expect.stringContaining(text)]);
 });
 
-it('with --max-faults, another violation is a warning in the search and in its report', async () => {
-  const line = 'fuzz unsynced.json --find outage --faults powerOff --runs 8 --workers 1 --json';
-  expect((await run(line)).code).toBe(1);
-  for (const one of [`${line} --max-faults 6 --results r.ndjson`, 'report r.ndjson --strict --json']) {
-    const { code, out } = await run(one);
-    expect([code, JSON.parse(out)]).toMatchObject([0, { verdict: 'passed', checked: [{ failures: [] }] }]);
-    expect(out).toContain('does not fail the search');
-  }
-});
+it.each(['', ' --max-faults 6'])(
+  'a violation that no known bug explains fails a search for a harm%s',
+  async (limit) => {
+    const results = `r${limit.length}.ndjson`;
+    const line = `fuzz unsynced.json --find outage --faults powerOff --runs 8 --workers 1${limit}`;
+    const { code, out } = await run(`${line} --results ${results}`);
+    expect([code, out.split('\n').slice(1).find(Boolean)]).toEqual([1, expect.stringMatching(/^✗ /)]);
+    expect((await run(`report ${results} --strict`)).code).toBe(1);
+  },
+);

@@ -120,21 +120,23 @@ export function withFiles(
 function otherBugBlocks(
   { bug: asked }: Origin,
   { mistake, knownBug }: Examined,
-  { harm: sought }: FoundFailure,
+  { harm: sought, drawn }: FoundFailure,
   context: Context,
 ): readonly Block[] {
   const names = mistake === null ? (knownBug?.names ?? []) : (mistake.known?.names ?? mistake.switchedOn);
-  if (
-    asked === undefined ||
-    names.length === 0 ||
-    names.some((name) => (bugNamed(name)?.name ?? name) === asked)
-  )
-    return [];
+  const isNamed = (bug: string): boolean =>
+    names.some((name) => (bugNamed(name)?.name ?? name) === (bugNamed(bug)?.name ?? bug));
+  const label = context.text(guidedMessage('guided.asked'));
+  // One bug can lead to the harm, and another to the violation that follows.
+  const { bug } = typeof drawn?.cause === 'object' && 'bug' in drawn.cause ? drawn.cause : {};
+  if (bug !== undefined && sought === undefined && !isNamed(bug))
+    return [[label, [context.text(guidedMessage('guided.alsoBug', { bug }))]]];
+  if (asked === undefined || names.length === 0 || isNamed(asked)) return [];
   const messages = [
     guidedMessage('guided.otherBug', { asked, found: list(names, context.language) }),
     ...(sought === undefined ? [] : [guidedMessage('guided.otherSeed')]),
   ];
-  return [[context.text(guidedMessage('guided.asked')), messages.map((message) => context.text(message))]];
+  return [[label, messages.map((message) => context.text(message))]];
 }
 
 /** @returns What a file of results keeps of a failure. */

@@ -73,6 +73,8 @@ export const english = {
     `The story of this run${p.leftOut === 0 ? '' : `, without ${counted(p.leftOut, 'added step')} of clients`}:`,
   'guided.otherBug': (p: { asked: string; found: string }) =>
     `This is ${p.found}, and not ${p.asked}, which you asked for with --bug.`,
+  'guided.alsoBug': (p: { bug: string }) =>
+    `The search counts this run under ${p.bug}: with that fix, its violation does not occur.`,
   'guided.otherSeed': () =>
     'The search ended at this harm. With another --seed it may find a harm that the requested bug causes.',
   'guided.endedAtBug': () =>

@@ -53,6 +53,7 @@ export const chinese: Translation<typeof english> = {
   'guided.storyOfRun': (p) =>
     `这次运行的故事${p.leftOut === 0 ? '' : `（略去新增的 ${grouped(p.leftOut)} 个客户端步骤）`}：`,
   'guided.otherBug': (p) => `这是 ${p.found}，而不是 --bug 指定的 ${p.asked}。`,
+  'guided.alsoBug': (p) => `搜索把这次运行计在 ${p.bug} 名下：有了该修复，它就不会违反这条性质。`,
   'guided.otherSeed': () => '搜索已在这种危害处结束；换一个 --seed 也许能找到该缺陷造成的危害。',
   'guided.endedAtBug': () =>
     '搜索在第一次需要该缺陷的失败处结束，并且只报告这一次。要查看所有失败，请加上 --runs 1000。',

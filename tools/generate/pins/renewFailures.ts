@@ -22,7 +22,12 @@ function* searched(name: string): Generator<Scenario> {
   // `--bug` does not take a bug that needs a particular setup.
   if (bug === null) return;
   const { release, profile = 'everything', needs } = bug;
-  const options = { profile, release, variants: [...bug.variants, ...(needs ? [needs] : [])] } as const;
+  const options = {
+    profile,
+    release,
+    bugs: 'fixed',
+    variants: [...bug.variants, ...(needs ? [needs] : [])],
+  } as const;
   for (let run = 0; run < RUNS; run++) {
     const { story, played } = fuzzCase(options, seedOfCase('stored', run));
     const failure = played.failure && failureThrough(name, story);

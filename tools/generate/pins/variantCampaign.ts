@@ -53,7 +53,10 @@ function firstFailure(name: string): Found | null {
   const bug = bugNamed(name);
   if (bug === null) throw new Error(`there is no variant ${name}`);
   for (let index = 0; index < SEEDS_MAX; index++) {
-    const one = fuzzCase({ profile: 'everything', variants: bug.variants }, seedOfCase(CAMPAIGN, index));
+    const one = fuzzCase(
+      { profile: 'everything', bugs: 'fixed', variants: bug.variants },
+      seedOfCase(CAMPAIGN, index),
+    );
     const { failure } = one.played;
     if (failure !== null) return { seeds: index + 1, one, property: failure.property };
   }

@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { withoutKnownBug } from '../../cli/search/exec/knownBugs.ts';
-import { playProgram } from '../../cli/live/programs/playProgram.ts';
-import { badIn } from '../../scenarios/run/account/account.ts';
-import { knownBugsIn } from '../../scenarios/run/account/knownBugRuns.ts';
-import type { RequestLog } from '../../scenarios/run/requestLog.ts';
-import { changed, withEnsemble } from '../../scenarios/story/parts.ts';
-import { RunRecorder } from '../../search/programs/runRecorder.ts';
-import { storedFailure } from '../../tools/generate/pins/storedFailures.ts';
-import { given } from '../support/given.ts';
-import { folderWith, zablab } from './terminal.ts';
+import { withoutKnownBug } from '../../../cli/search/exec/knownBugs.ts';
+import { playProgram } from '../../../cli/live/programs/playProgram.ts';
+import { badIn } from '../../../scenarios/run/account/account.ts';
+import { knownBugsIn } from '../../../scenarios/run/account/knownBugRuns.ts';
+import type { RequestLog } from '../../../scenarios/run/requestLog.ts';
+import { changed, withEnsemble } from '../../../scenarios/story/parts.ts';
+import { RunRecorder } from '../../../search/programs/runRecorder.ts';
+import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
+import { given } from '../../support/given.ts';
+import { folderWith, zablab } from '../../cli/terminal.ts';
 
 const folder = folderWith({});
 afterAll(() => folder.remove());

@@ -83,7 +83,7 @@ export const splitTable = (rows: readonly (readonly SplitTrial[])[]): string =>
         harms.includes('split-brain') && harms.includes('lost-write');
       const steps = trials.filter(isWhole).map((one) => one.steps);
       return [
-        bug === null ? '`--bugs as-released`' : `\`--bug ${bug}\``,
+        bug === null ? 'no other option' : `\`--bug ${bug}\``,
         `${cpuMsMax / 1_000} CPU s`,
         `${trials.filter((one) => isWhole(one) && one.cpuMs <= cpuMsMax).length} of ${trials.length}`,
         trials.map((one) => (isWhole(one) ? Math.ceil(one.cpuMs / 1_000) : '–')).join(', '),

@@ -161,12 +161,13 @@ function redOutcome(
         );
   const ending = endsAtBug === true && bug !== undefined && { isLast: true };
   if (cause.kind === 'none') return { ...played, ...ending };
-  const other = cause.kind === 'new' ? cause.replay.outcome : played;
+  const other = cause.replay?.outcome ?? played;
   const isSame =
     other.failure?.property === played.failure?.property && other.failed?.story.seed === failed.story.seed;
-  if (cause.kind === 'asked' || isSame || played.harm !== undefined)
+  if (other === played || (isSame && cause.kind === 'new') || played.harm !== undefined)
     return { ...played, ...ending, failed: { ...failed, cause: bug === undefined ? 'new' : { bug } } };
-  return { ...other, ...ending, account: together(passedPart(played), other.account) };
+  const shown = bug !== undefined && other.failed && { failed: { ...other.failed, cause: { bug } } };
+  return { ...other, ...ending, ...shown, account: together(passedPart(played), other.account) };
 }
 
 /** A known bug has ended the run early. @returns The run that goes on, if it violates what the user asks about. */

@@ -6,6 +6,8 @@ import { originOf } from '../../model/bugs/affected.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
 import { breaksAny, breaksOf } from '../../scenarios/run/symptoms.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { withEnsemble } from '../../scenarios/story/parts.ts';
+import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
 import { fixesIn, openBugsIn, others, withFixesNamed } from '../../scenarios/story/resolve/fixes.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
@@ -30,7 +32,8 @@ export interface Failing {
 export type Cause<Replay extends Ending> =
   /** `replay` has fixes, and passes. */
   | { readonly kind: 'known'; readonly bug: string; readonly replay: Replay }
-  | { readonly kind: 'asked'; readonly bug: string }
+  /** `replay` shows the bug, if an open bug has hidden it in the run itself. */
+  | { readonly kind: 'asked'; readonly bug: string; readonly replay?: Replay }
   /** `replay` has all fixes, and fails. */
   | { readonly kind: 'new'; readonly replay: Replay }
   /** The release has no known bug. */
@@ -71,6 +74,8 @@ export function* causeOf<Replay extends Ending>(failing: Failing): Replaying<Cau
   const replay = yield fixed;
   if (replay.failure !== null) return { kind: 'new', replay };
   if (replay.isCutShort) return { kind: 'unknown' };
+  const hidden = asked.some((bug) => known.includes(bug)) ? yield* behindOpenBugs<Replay>(failing) : null;
+  if (hidden !== null) return hidden;
   for (const bug of fitting.slice(TRIED_FIRST))
     if (first === undefined && isGone(yield withFixed(story, [bug]))) first = bug;
   if (first !== undefined) return { kind: 'known', bug: first, replay };
@@ -85,6 +90,16 @@ export function* causeOf<Replay extends Ending>(failing: Failing): Replaying<Cau
     isGone,
   );
   return asked.includes(bug) ? { kind: 'asked', bug } : { kind: 'known', bug, replay };
+}
+
+/** A known bug that the user asks about must not hide behind an open one, either. */
+function* behindOpenBugs<Replay extends Ending>(failing: Failing): Replaying<Cause<Replay> | null, Replay> {
+  if (bugModeOf(failing.story) === 'fixed') return null;
+  const story = withEnsemble({ ...failing.story, bugs: 'fixed' }, { bugs: undefined });
+  const replay = yield story;
+  if (replay.failure === null) return null;
+  const cause = yield* causeOf<Replay>({ ...failing, story, symptoms: [replay.failure.property] });
+  return cause.kind === 'asked' ? { ...cause, replay } : null;
 }
 
 /** For runs that need no promise. */

@@ -95,6 +95,17 @@ describe('a search for a bug', () => {
     expect(await answer(shipped('trunc-keeps-next'), question)).toMatchObject({ isLast: true, failure: {} });
   });
 
+  it('finds it behind another open bug that breaks the same property', async () => {
+    const story = shipped(LOSING, 'ZOOKEEPER-4882');
+    const later = [
+      { at: '30s', write: { through: 1, path: '/y', value: '1' } },
+      { at: '30s', fillDisk: 2, for: '100ms' },
+    ] as const;
+    const longer = { ...story, steps: [...story.steps.slice(0, 3), ...later], until: '40s' };
+    const outcome = await answer(longer, { asked: ['ZOOKEEPER-4882'], endsAtBug: true });
+    expect(outcome).toMatchObject({ isLast: true, failed: { cause: { bug: 'ZOOKEEPER-4882' } } });
+  });
+
   it.each([
     ['an open', question, []],
     ['an injected', { asked: ['local-sync'], endsAtBug: true }, ['local-sync']],

@@ -166,9 +166,9 @@ describe('a claim', () => {
     expect([judged(60_000).failure, bugsIn(judged(60_000))]).toEqual([null, [LOSING]]);
   });
 
-  it('breachOf leaves a known bug aside only where fast-check draws the story', () => {
+  it('breachOf leaves a known bug aside only where fast-check draws the story', async () => {
     expect(breachOf(story)).not.toBeNull();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constant(story), (drawn) => breachOf(drawn) === null),
       { numRuns: 1 },
     );

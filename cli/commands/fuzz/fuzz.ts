@@ -29,7 +29,7 @@ import {
   willReport,
 } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
-import type { About, FailureRecord, Note } from '../../output/report/record.ts';
+import type { About, FailureRecord, Judged, Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
 import {
   acceptLines,
@@ -61,7 +61,7 @@ import { subjectOf } from '../../search/subjects.ts';
 import { fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
 import { type FailureReport, originOf } from '../../search/failureReport.ts';
-import { runSearch, type Surroundings } from '../../search/runSearch.ts';
+import { runSearch, type Searched, type Surroundings } from '../../search/runSearch.ts';
 import type { Summary } from '../../search/summary.ts';
 import { harmWordsIn } from '../../../search/damage/inquiry.ts';
 import { guidedMessage } from '../../search/guidedTexts.ts';
@@ -227,24 +227,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   if (worst.length > 0) print(['', ...worst]);
   const checked = searchRecord(about, { setting, warnings, positionOf }, done, context);
   for (const { sentence } of checked.warnings.slice(warnings.length)) stderr.write(`${oneLine(sentence)}\n`);
-  // The run of a failure may have violated more properties in the same event.
-  const isListed = ({ name }: { readonly name: string }): boolean =>
-    summary.groups.some(({ property }) => property === name) ||
-    badIn(summary.account).some(
-      (entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated',
-    );
-  // Without a report, the list of violations does not say that the story fails as it is written.
-  const needsReason =
-    summary.groups.length === 0 ||
-    (done.reports.length === 0 && badIn(summary.account).some(({ isAsWritten }) => isAsWritten));
-  const rest = checked.failures.slice(done.reports.length).filter((one) => needsReason || !isListed(one));
-  if (!summary.isInterrupted)
-    print([
-      ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
-      ...missedLines(checked, layout, context),
-      // Whoever looks for a bug or a harm wants to see it.
-      ...((setting.bug ?? setting.find) === null ? acceptLines(checked, layout, context) : []),
-    ]);
+  if (!summary.isInterrupted) print(unreportedLines(setting, done, checked, layout, context));
   print((evidence[0] ?? '') === '' ? evidence : ['', ...evidence]);
   const notes =
     willReport(setting, summary) && !isDetailed ? briefLines(summary, setting, layout, context) : [];
@@ -255,6 +238,33 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
   }
   return { done, checked };
+}
+
+/** @returns The failures that have no report, what was missed, and how to accept known bugs. */
+function unreportedLines(
+  setting: FuzzSetting,
+  { summary, reports }: Searched,
+  checked: Judged,
+  layout: Layout,
+  context: Context,
+): readonly string[] {
+  // The run of a failure may have violated more properties in the same event.
+  const isListed = ({ name }: { readonly name: string }): boolean =>
+    summary.groups.some(({ property }) => property === name) ||
+    badIn(summary.account).some(
+      (entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated',
+    );
+  // Without a report, the list of violations does not say that the story fails as it is written.
+  const needsReason =
+    summary.groups.length === 0 ||
+    (reports.length === 0 && badIn(summary.account).some(({ isAsWritten }) => isAsWritten));
+  const rest = checked.failures.slice(reports.length).filter((one) => needsReason || !isListed(one));
+  return [
+    ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
+    ...missedLines(checked, layout, context),
+    // Whoever looks for a bug or a harm wants to see it.
+    ...((setting.bug ?? setting.find) === null ? acceptLines(checked, layout, context) : []),
+  ];
 }
 
 /** @returns Where else the runs come from: other machines, or a file of results. */

@@ -3,6 +3,7 @@
  * every seventh run, so the likeliest bug is tried first, and one replay usually answers.
  */
 import { originOf } from '../../model/bugs/affected.ts';
+import { openBugs } from '../../model/index.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
 import { breaksAny, breaksOf } from '../../scenarios/run/symptoms.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -117,15 +118,25 @@ export function causeWith<Replay extends Ending>(
 const namesOf = (bugs: readonly string[]): readonly string[] =>
   bugs.flatMap((bug) => [bug, ...(originOf(bug)?.jiraIds ?? []), originOf(bug)?.name ?? bug]);
 
-/** Random runs of the default release meet these more often than the other bugs that break the same properties. Only speed depends on it. */
-const COMMONEST = ['trunc-keeps-next', 'ZOOKEEPER-1549', 'ZOOKEEPER-4882', 'joiner-round-ignored'];
+/** Random runs meet these more often than the other bugs that break the same properties. */
+const COMMONEST = [
+  'trunc-keeps-next',
+  'ZOOKEEPER-1549',
+  'ZOOKEEPER-4882',
+  'joiner-round-ignored',
+  'ZOOKEEPER-4394',
+];
 
-/** First those that break one of these properties, then those that break a related one. */
+/**
+ * First those that break one of these properties, then those that break a related one. Among equals the open bugs come first. Their fixes act
+ * only in rare situations, whereas those of later releases shift the timing of most runs, and so remove other failures by chance.
+ */
 function likeliestFirst(bugs: readonly string[], symptoms: readonly string[]): readonly string[] {
-  const rankOf = (bug: string): number =>
+  const fitOf = (bug: string): number =>
     breaksOf(bug).some((name) => symptoms.includes(name)) ? 0 : breaksAny(bug, symptoms) ? 1 : 2;
+  const isOld = (bug: string): number => Number(!openBugs.some((open) => open === bug));
   const byFrequency = [...COMMONEST.filter((bug) => bugs.includes(bug)), ...others(bugs, COMMONEST)];
-  return byFrequency.sort((a, b) => rankOf(a) - rankOf(b));
+  return byFrequency.sort((a, b) => fitOf(a) - fitOf(b) || isOld(a) - isOld(b));
 }
 
 interface Suspicion {

@@ -38,7 +38,7 @@ interface Extra {
 }
 
 export const extras: readonly Extra[] = [
-  { what: 'diagnose of an hour', command: 'diagnose hour.yaml', run: 'run hour.yaml', target: 2.5 },
+  { what: 'diagnose of an hour', command: 'diagnose hour.yaml', run: 'run hour.yaml', target: 2 },
   {
     what: 'a failover with the search for a setting',
     command: 'run failover.yaml --json',
@@ -49,6 +49,6 @@ export const extras: readonly Extra[] = [
     what: 'diff of the trace of an hour and its story',
     command: 'diff hour.ndjson hour.yaml',
     run: 'run hour.yaml --trace hour.ndjson',
-    target: 1.5,
+    target: 1.2,
   },
 ];

@@ -68,10 +68,12 @@ export function deriveStory(timeline: Timeline): DerivedStory | null {
   const budget = { events: EVENTS_MAX };
   let first: Scenario | null = null;
   const tried = new Set<string>();
+  const byRepair = new Map<number, ReturnType<typeof storyOf>>();
   for (const seed of SEEDS)
     for (const latency of LATENCIES)
       for (const repairMs of REPAIRS_MS) {
-        const { story: base, zeroAt } = storyOf(part, repairMs);
+        const { story: base, zeroAt } = byRepair.get(repairMs) ?? storyOf(part, repairMs);
+        byRepair.set(repairMs, { story: base, zeroAt });
         const story = { ...base, network: { latency }, seed };
         const key = JSON.stringify(story);
         // The first story is written even if it disagrees, so it must reach its end.

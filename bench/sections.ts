@@ -136,6 +136,11 @@ export const sections: readonly Section[] = [
     load: async () => (await import('./sections/waits.ts')).waits,
   },
   {
+    name: 'extras',
+    title: 'Commands that do more than run a story: their CPU time, divided by that of the run',
+    load: async () => (await import('./sections/waits.ts')).extras,
+  },
+  {
     name: 'explore',
     title: 'Every order: three servers, distinct states',
     load: async () => (await import('./sections/explore.ts')).explore,

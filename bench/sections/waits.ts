@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ratios } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
+import { scaled } from '../scale.ts';
+import { extras as comparisons, files as stories } from '../workloads/extras.ts';
 import { program } from '../workloads/servers.ts';
 import { CHECKED_WRITES, files, type Wait, waits as all } from '../workloads/waits.ts';
 
@@ -66,20 +68,39 @@ function redCheckRow(writes: number, cwd: string): Row {
   );
 }
 
+function inFolder(texts: typeof files, work: (folder: string) => readonly Row[]): readonly Row[] {
+  const folder = mkdtempSync(join(tmpdir(), 'zablab-waits-'));
+  try {
+    for (const [name, text] of Object.entries({ ...texts, 'meter.cjs': METER }))
+      writeFileSync(join(folder, name), text);
+    return work(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
 export function waits(): readonly Row[] {
   const other = process.env['ZABLAB_BENCH_AGAINST'];
   const programs = other === undefined ? [program] : [program, resolve(other)];
-  const folder = mkdtempSync(join(tmpdir(), 'zablab-waits-'));
-  try {
-    for (const [name, text] of Object.entries({ ...files, 'meter.cjs': METER }))
-      writeFileSync(join(folder, name), text);
+  return inFolder(files, (folder) => {
     // The first start writes the cache of compiled code.
     for (const main of programs) measured(main, 'run fresh-five', folder);
     return [
       ...all.flatMap((wait) => rowsOf(wait, programs, folder)),
       ...CHECKED_WRITES.map((writes) => redCheckRow(writes, folder)),
     ];
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  });
 }
+
+export const extras = (): readonly Row[] =>
+  inFolder(stories, (folder) => {
+    const cpuOf = (command: string): number => measured(program, command, folder).cpu;
+    cpuOf('run fresh-five');
+    return comparisons.map(({ what, command, run, target }) => {
+      const rounds = Array.from({ length: scaled(3) }, () => {
+        const ofRun = cpuOf(run);
+        return cpuOf(command) / ofRun;
+      });
+      return row(what, '×', rounds, atMost(target));
+    });
+  });

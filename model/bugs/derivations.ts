@@ -4,12 +4,13 @@
  */
 import { nearestModelled, publishedReleases } from '../nearestRelease.ts';
 import { DEFAULT_RELEASE, isModelled, type ModelledRelease, type Release, releases } from '../release.ts';
-import { hasBug, isInHistory, originOf } from './affected.ts';
+import { hasBug, isInHistory } from './affected.ts';
 import { ofRequests } from './differences.ts';
 import { origins } from './histories.ts';
 import { bugRecords } from './lookup.ts';
 import type { History } from './record.ts';
 import type { VariantName } from './variants.ts';
+import { variantsWithoutRule } from './withoutRule.ts';
 
 /** A bug or a change, and the rules whose values depend on it. */
 interface Change extends History {
@@ -26,12 +27,6 @@ export interface Derivation {
   /** Those of `variantsWithoutRule` that only one of the two has, and whether that is this release. */
   readonly variants: { readonly [Name in VariantName]?: boolean };
 }
-
-/** Fixed bugs of ZooKeeper that no rule stands for. A release has one of them by switching its variant on. */
-export const variantsWithoutRule: readonly VariantName[] = bugRecords.flatMap(
-  ({ name, variants, fix, fixedWith }) =>
-    fix === undefined && fixedWith === undefined && originOf(name)?.kind === 'fixed' ? variants : [],
-);
 
 const ofProtocol: readonly Change[] = origins.map((origin) => {
   const record = bugRecords.find(({ name }) => name === origin.name);

@@ -4,9 +4,9 @@ import { hasBug, hasFix, originOf } from './affected.ts';
 import { isEarlier } from '../releaseOrder.ts';
 import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
-import { variantsWithoutRule } from './derivations.ts';
 import { ruleOfVariant, rulesOf } from './ownRules.ts';
 import { variantNames } from './variants.ts';
+import { variantsWithoutRule } from './withoutRule.ts';
 
 interface NamedFix extends Omit<Fix, 'order'> {
   /** Its JIRA id, or the name of the rule where none is known. */

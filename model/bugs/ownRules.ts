@@ -6,8 +6,8 @@ import {
   type Release,
   type ReleaseRules,
 } from '../release.ts';
-import { type Derivation, derivations, variantsWithoutRule } from './derivations.ts';
-import type { VariantName } from './variants.ts';
+import { type Derivation, derivations } from './derivations.ts';
+import { type VariantName, variantNames } from './variants.ts';
 
 /**
  * @param more - What a derived release has besides the values of the table.
@@ -39,8 +39,8 @@ export const rulesOf = rulesByRelease(modelledRules, 'ofProtocol', (name, { vari
   name,
 }));
 
-const variantRules = variantsWithoutRule.map((name) => ({ name, rule: ruleOfVariant(name) }));
+const variantRules = variantNames.map((name) => ({ name, rule: ruleOfVariant(name) }));
 
 /** @returns The variants that are on in a server with these rules, whatever its story says. */
 export const variantsOfRules = (rules: ReleaseRules): readonly VariantName[] =>
-  variantRules.flatMap(({ name, rule }) => (rules[rule] === true ? name : []));
+  variantRules.filter(({ rule }) => rules[rule] === true).map(({ name }) => name);

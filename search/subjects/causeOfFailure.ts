@@ -24,7 +24,7 @@ export interface Failing {
   readonly story: Scenario;
   /** The property that the run has violated first, and then those of the same event. */
   readonly symptoms: readonly string[];
-  /** The bugs that the user asks about, besides the variants of the story. */
+  /** The bugs that the user asks about; by default the variants of the story. */
   readonly asked?: readonly string[] | undefined;
   /** The seed of a program is part of the command that repeats it, so no other seed is tried. */
   readonly keepsSeed?: boolean;
@@ -54,7 +54,7 @@ export function* causeOf<Replay extends Ending>(failing: Failing): Replaying<Cau
   const { story, symptoms, keepsSeed = false } = failing;
   const { run } = resolveScenario(story);
   const known = [...fixesIn(run), ...openBugsIn(run)];
-  const named = namesOf([...(failing.asked ?? []), ...(story.ensemble.variants ?? [])]);
+  const named = namesOf(failing.asked ?? story.ensemble.variants ?? []);
   const asked = [...new Set([...known, ...run.ensemble.variants])].filter((bug) => named.includes(bug));
   const suspects = likeliestFirst(others(known, asked), symptoms);
   if (suspects.length === 0 && !known.some((bug) => asked.includes(bug))) return { kind: 'none' };

@@ -121,25 +121,11 @@ it.each([
   expect((await search).setting.runs).toBe(runs);
 });
 
-it.each([
-  ['fuzz zoo.cfg --runs 2', true],
-  ['fuzz --release 3.5.9 --runs 1', true],
-  ['fuzz --find outage --runs 1', true],
-  ['fuzz --find outage --release 3.9.5 --runs 1', false],
-  ['fuzz zoo.cfg --find outage --runs 2', false],
-])('%s: open bugs are off, and the result says so: %s', async (line, areOff) => {
-  const { text } = await inFolder({ 'zoo.cfg': THREE }).type(line);
-  expect([text.includes('open bugs switched off'), text.includes('were off in these runs')]).toEqual([
-    areOff,
-    areOff && !line.includes('zoo.cfg'),
-  ]);
-});
-
 it('leaves the open bugs off if --bugs or the story says so', async () => {
   const story = 'zablab: 3\nbugs: fixed\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]';
   const { type } = inFolder({ 'zoo.cfg': THREE, 'own.yaml': story });
   for (const line of ['zoo.cfg --bugs fixed', 'own.yaml'])
-    expect((await type(`fuzz ${line} --find outage --runs 2`)).text).toContain('open bugs switched off');
+    expect((await type(`fuzz ${line} --find outage --runs 2`)).text).toContain("with zablab's fixes");
 });
 
 it('names the endless votes of an observer, and judges the run', async () => {

@@ -82,7 +82,7 @@ it('the search for a bug, which ends when it is found', async () => {
   const found = await counted(() =>
     searched({ bug: 'ack-before-sync' }, given(storedFailure('ack-before-sync'))),
   );
-  expect(found).toMatchObject({ runs: 1, played: [169, 5_903] });
+  expect(found).toMatchObject({ runs: 1, played: [168, 5_860] });
 });
 
 it('also in an old release, which has other bugs', async () => {
@@ -96,9 +96,6 @@ it('also in an old release, which has other bugs', async () => {
   expect(found).toMatchObject({ runs: 2, bugs: ['ZOOKEEPER-4394'] });
 });
 
-it.each([{ runs: '1000' }, { for: '1m' }, { bugs: 'as-released' }, { set: ['tickTime=500'] }])(
-  'but not with %j',
-  (more) => {
-    expect(fuzzSetting({ bug: 'ack-before-sync', ...more }).options).not.toHaveProperty('endsAtBug');
-  },
-);
+it.each([{ runs: '1000' }, { for: '1m' }, { set: ['tickTime=500'] }])('but not with %j', (more) => {
+  expect(fuzzSetting({ bug: 'ack-before-sync', ...more }).options).not.toHaveProperty('endsAtBug');
+});

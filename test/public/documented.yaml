@@ -201,7 +201,6 @@ json:
       subject, name, file, verdict, summary, command, judged, failures, missed, warnings, idleSteps, acceptedBugs,
       knownBugs
     ]
-    checked.*.knownBugs.*: [bug, runs, harm, properties, run, command]
     checked.*.judged.*: [kind, name, runs, wait]
   run idle.yaml:
     expectations.*: [met, unjudged]
@@ -226,6 +225,8 @@ json:
       knownBug, report, saved, output, commands, link
     ]
     checked.*.failures.*.commands: [repeat, shortest, replay, shrink, explain, view]
+  fuzz --runs 30 --workers 1:
+    checked.*.knownBugs.*: [bug, runs, harm, properties, run, command]
   report results.ndjson:
     .: [notFound, splitBrain, known, countedTwice]
   check roll.yaml --no-built-in:

@@ -88,7 +88,9 @@ function objectionsToFile(
   faults: 'common' | 'ofStory',
 ): readonly Objection[] {
   const file = fileOf(configuration.sources[0] ?? []);
-  const key = JSON.stringify([scenario, configuration, faults]);
+  const key = JSON.stringify([scenario, configuration, faults], (_name, value: unknown) =>
+    value instanceof Map || value instanceof Set ? [...value] : value,
+  );
   const verdict = verdicts.get(key) ?? objectionsTo(scenario, configuration, faults);
   if (verdicts.size === VERDICTS_MAX) verdicts.clear();
   verdicts.set(key, verdict);

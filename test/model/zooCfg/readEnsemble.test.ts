@@ -21,7 +21,7 @@ describe('an ensemble', () => {
       initLimit: 10,
       syncLimit: 5,
       cnxTimeout: 5_000,
-      release: '3.9.5',
+      release: '3.10.0',
       variants: [],
     });
   });
@@ -63,7 +63,7 @@ describe('an ensemble', () => {
       leaderConnectDelayDuringRetryMs: 50,
       minNotificationInterval: 300,
       maxNotificationInterval: 5_000,
-      release: '3.9.5',
+      release: '3.10.0',
       variants: [],
     });
   });
@@ -106,7 +106,7 @@ describe('an ensemble', () => {
       syncLimit: 5,
       cnxTimeout: 5_000,
       standaloneEnabled: false,
-      release: '3.9.5',
+      release: '3.10.0',
       variants: [],
     });
   });

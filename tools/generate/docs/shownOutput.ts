@@ -50,13 +50,16 @@ function linesBetween(output: string, from: number, to: number): string {
     .join('\n');
 }
 
+/** The label of a row ends at two spaces, that of a heading at its first dot, and an arrow is a label by itself. */
+const AFTER_LABEL = / {2}| ·|(?<=^←) /;
+
 /** A row is a line with all lines below it that are indented further. */
 export function withoutRows(output: string, labels: readonly string[]): string {
   let depth = Infinity;
   const lines = output.split('\n').flatMap((line) => {
     const indent = line.search(/\S/);
     if (indent > depth) return [];
-    depth = labels.includes(line.trim().split(' ')[0] ?? '') ? indent : Infinity;
+    depth = labels.includes(line.trim().split(AFTER_LABEL)[0] ?? '') ? indent : Infinity;
     return depth === Infinity ? line : '…';
   });
   return lines.filter((line, at) => line !== '…' || lines[at - 1] !== '…').join('\n');

@@ -155,11 +155,12 @@ it('a misspelt field of a transaction or a vote is an error', () => {
 });
 
 it.each([
-  [{}, 'ZooKeeper 3.9.5, open bugs switched off'],
-  [{ release: '3.8.4' }, 'ZooKeeper 3.8.4, open bugs on'],
+  [{}, 'ZooKeeper 3.10.0'],
+  [{ bugs: 'fixed' as const }, "ZooKeeper 3.10.0 with zablab's fixes"],
+  [{ release: '3.8.4' }, 'ZooKeeper 3.8.4'],
 ])('a pass with %o names what it tested', (ensemble, text) => {
   expect(textOf(storyOf([write], ensemble), onQuorum)).toBe('passed');
-  expect(String(notes.mock.calls.at(-1)?.[0]).replaceAll(/\s/g, ' ')).toContain(text);
+  expect(String(notes.mock.calls.at(-1)?.[0]).trim().split('; ')).toContain(text);
 });
 
 it('a failure of a built-in property alone says that the claim held', () => {

@@ -117,7 +117,7 @@ describe('zablab check', () => {
     expect(linesOf(out).map((line) => line.replaceAll(/ +/g, ' '))).toEqual([
       '✗ wrong/a.yaml invalid story: line 4, column 22',
       expect.stringMatching(
-        /^✓ wrong\/b\.yaml \d+ events, 5\.000 s; \d+ held, \d+ had nothing to check · ZooKeeper 3\.9\.5, open bugs switched off$/,
+        /^✓ wrong\/b\.yaml \d+ events, 5\.000 s; \d+ held, \d+ had nothing to check · ZooKeeper 3\.10\.0$/,
       ) as string,
       '✗ wrong/c.json invalid story: line 1, column 13',
       '✗ wrong/d.yaml invalid story',
@@ -153,14 +153,17 @@ describe('zablab check', () => {
     expect(err).toContain('wrong/a.yaml:4:22: ');
   });
 
-  it('prints the results so far when interrupted, and writes no report', async () => {
+  it('prints the results so far when interrupted, and writes them to the report', async () => {
     const { code, out } = await zablab(['check', 'good', '--junit', 'interrupted.xml'], {
       ...here,
       interrupts: true,
     });
     expect(code).toBe(130);
     expect(out).toMatch(/Interrupted after 0 of \d+ stories\. Results so far:/);
-    expect(readdirSync(folder.path).filter((name) => name.includes('interrupted'))).toEqual([]);
+    expect(readdirSync(folder.path).filter((name) => name.includes('interrupted'))).toEqual([
+      'interrupted.xml',
+    ]);
+    expect(readFileSync(join(folder.path, 'interrupted.xml'), 'utf8')).toMatch(/<(?:error|failure)/);
   });
 
   it('reports an internal error as such', async () => {

@@ -34,7 +34,7 @@ describe('zablab fuzz, with a failure', () => {
   it('exits with 1 and prints the failure as a short story', () => {
     expect(found.code).toBe(1);
     expect(found.out).toMatch(
-      /^profile all · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers · seed a b ·\n(?:up to )?\d+ workers? · open bugs switched off\n/,
+      /^profile all · bug half-is-a-quorum · ZooKeeper 3\.10\.0 · 4 servers · seed a b ·\n(?:up to )?\d+ workers?\n/,
     );
     expect(found.out).toMatch(
       /^✗ (?:Split brain|Server \d leads).*^property +quorum behind a decision: violated in run \d+/ms,
@@ -117,7 +117,7 @@ describe('zablab fuzz, with a failure', () => {
       version: VERSION,
       profile: 'all',
       bug: 'half-is-a-quorum',
-      release: '3.9.5',
+      release: '3.10.0',
       variants: ['half-is-a-quorum'],
       servers: 4,
       seed: 'a b',
@@ -159,7 +159,7 @@ describe('a capsule file', () => {
     readdirSync(join(folder.path, 'zablab-failures')).filter((name) => name.endsWith('.zsim'));
 
   it('is saved under a descriptive name, and only once', () => {
-    expect(capsules()[0]).toMatch(/^all-half-is-a-quorum-3-9-5-a-b-\d-[a-z-]+\.zsim$/);
+    expect(capsules()[0]).toMatch(/^all-half-is-a-quorum-3-10-0-a-b-\d-[a-z-]+\.zsim$/);
     // The same campaign has been run several times by now.
     expect(capsules().filter((name) => name.endsWith('-2.zsim'))).toEqual([]);
     expect(

@@ -70,7 +70,7 @@ describe('zablab run', () => {
   it('prints the ensemble, what happens, the summary, and what to try next', async () => {
     const { code, out, err } = await zablab(['run', 'fresh-five']);
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out).toMatch(/^Five fresh servers.*\nfresh-five · seed 1 · 5 servers · ZooKeeper 3\.9\.5/);
+    expect(out).toMatch(/^Five fresh servers.*\nfresh-five · seed 1 · 5 servers · ZooKeeper 3\.10\.0/);
     expect(out).toMatch(/^ {2}2\.\d{3} s {2}3 is LEADING: /m);
     expect(out).toMatch(/^leader +server 3 \(epoch 1\), elected by 1, 2 and 3: same zxid, largest id$/m);
     expect(out).toMatch(/^digest +[0-9a-f]{16}$/m);

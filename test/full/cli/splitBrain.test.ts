@@ -60,7 +60,7 @@ it('reports the failure of a variation, and then does not say that there was no 
   while (run < 200 && (await subject.play(subject.draw(`1/${run}`))).failure === null) run++;
   const { code, out } = await inFolder().type(...SEARCH, '--set', setting, '--only', String(run));
   expect(code).toBe(1);
-  expect(out).toMatch(/Split brain was not ruled out[^]*answers are current[^]*\/overlap/);
+  expect(out).toMatch(/answers are current[^]*\/overlap[^]*Split brain was not ruled out/);
   expect(out).not.toContain('No split brain');
 });
 

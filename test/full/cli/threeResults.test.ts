@@ -56,10 +56,10 @@ describe('run', () => {
   });
 
   it.each(['run', 'diagnose'])('the heading of %s says when open bugs are fixed', async (command) => {
-    expect(await printed([command, 'one-write'])).toContain('· open bugs switched off');
-    expect(await printed([command, 'one-write', '--bugs', 'as-released'])).not.toContain('bugs fixed');
+    expect(await printed([command, 'one-write'])).toContain("3.10.0 with zablab's fixes ·");
+    expect(await printed([command, 'one-write', '--bugs', 'as-released'])).not.toContain("zablab's fixes");
     expect(await printed([command, 'one-write', '--set', 'variants=snap-keeps-log'])).toContain(
-      '· other open bugs switched off',
+      "with zablab's fixes of the other bugs",
     );
   });
 });
@@ -159,7 +159,8 @@ describe('a violation that comes from a known bug', () => {
     );
     const story = exhibit
       .replace(', variants: [snap-keeps-log]', '')
-      .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
+      .replace('bugs: fixed\n', '')
+      .replace(/breaks:[^]*(?=until:)/, '');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.', '--no-built-in'], directory)).toMatch(
       /bug snap-keeps-log \(ZOOKEEPER-2832\), known to Apache, not fixed up to 3.10.0/,

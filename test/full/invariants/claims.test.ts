@@ -206,10 +206,13 @@ describe('in one story', () => {
     expect(
       textOf(
         { claims: { claim, noting } },
-        storyOf([
-          { at: '900ms', ...fault, for: '2s' },
-          { at: '1s', create: { path: '/a', through: 3 }, optional: true },
-        ]),
+        storyOf(
+          [
+            { at: '900ms', ...fault, for: '2s' },
+            { at: '1s', create: { path: '/a', through: 3 }, optional: true },
+          ],
+          { bugs: 'fixed' },
+        ),
       ),
     ).toBe('passed');
     expect([...seen]).toEqual(['', named]);
@@ -295,7 +298,7 @@ describe('in a search', () => {
     const claims = { first: never('truncated'), second: sometimes('kill') };
     expect(await searched({ story, claims, runs: 3, faults: false })).toBe('passed');
     expect(lastNote()).toBe(
-      'test: 3 runs; ZooKeeper 3.9.5, open bugs switched off; "first" checked in 3 runs; "second" reached in 3 runs\n',
+      'test: 3 runs; ZooKeeper 3.10.0; "first" checked in 3 runs; "second" reached in 3 runs\n',
     );
   });
 

@@ -81,8 +81,8 @@ describe('a story runs as released', () => {
   const modeOf = (changed: Partial<Scenario>): string =>
     resolveScenario({ ...story, ...changed }).run.ensemble.bugs ?? 'fixed';
 
-  it('where it names a release: of the ensemble, of a server, or of a start', () => {
-    expect(modeOf({})).toBe('fixed');
+  it('whether or not it names a release: of the ensemble, of a server, or of a start', () => {
+    expect(modeOf({})).toBe('as-released');
     expect(modeOf({ ensemble: { servers: 3, release: '3.8.0' } })).toBe('as-released');
     expect(modeOf({ ensemble: { servers: [1, 2, { id: 3, release: '3.8.0' }] } })).toBe('as-released');
     expect(modeOf({ steps: [...story.steps, { at: '500ms', restart: 1, release: '3.8.0' }] })).toBe(

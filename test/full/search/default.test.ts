@@ -109,7 +109,7 @@ it('searches for the variant of an old release in the newest release, too, unles
       Array.from({ length: 20 }, (_, index) => subject.draw(`1/${index}`).story.ensemble.release),
     );
   };
-  expect(await releasesOf({ bug: '4643' })).toEqual(new Set(['3.8.0', '3.9.5']));
+  expect(await releasesOf({ bug: '4643' })).toEqual(new Set(['3.8.0', '3.10.0']));
   expect(await releasesOf({ bug: '4643', release: '3.8.0' })).toEqual(new Set(['3.8.0']));
   expect(await releasesOf({ bug: '3104' })).toEqual(new Set(['3.4.9']));
 });
@@ -122,8 +122,8 @@ it('`everything` is another name of `writes`', () => {
 
 describe('stories that it has found in the sound model', () => {
   const violatedBy = (story: Omit<Scenario, 'zablab'>) =>
-    playStory(resolveScenario({ zablab: 3, network: { partitions: 'stall' }, ...story })).failure?.property ??
-    null;
+    playStory(resolveScenario({ zablab: 3, bugs: 'fixed', network: { partitions: 'stall' }, ...story }))
+      .failure?.property ?? null;
   const ensemble = { servers: 1, standalone: true };
   const start = { at: '0s', start: 'all' } as const;
   const write = (at: string) => ({ at, write: { path: '/x', value: '1', through: 1 } });

@@ -114,7 +114,10 @@ it('only the default profile and the stories of users have guided runs', () => {
 });
 
 it('a guided run that fails has a story that fails in the same event, and passes without the bug', async () => {
-  const subject = profileSubject({ profile: 'all', variants: ['two-changes-at-once'] }, noPrograms);
+  const subject = profileSubject(
+    { profile: 'all', bugs: 'fixed', variants: ['two-changes-at-once'] },
+    noPrograms,
+  );
   let outcome: Outcome | undefined;
   for (
     let run = spanFrom(0).from;

@@ -18,6 +18,7 @@ const ANSWERED = 'a request is answered';
 /** From 2 s on, leader 3 has the follower 4, and commits nothing. Server 1 never runs, 2 is killed, and 5 is no member. */
 const HUNG_LEADER = readStory(`
 zablab: 3
+bugs: fixed
 ensemble: { servers: 3, spare: [4, 5], variants: [old-quorum-still-needed] }
 network: { latency: 1ms }
 disk: { sync: 1ms }

@@ -45,7 +45,10 @@ function* settingsFor({ verb, group }: InterventionVerb): Generator<Changes> {
     [`11s restart ${whom}`],
     [`11s start ${whom}`],
   ];
-  for (const first of before) for (const last of after) yield { servers, do: [...first, own, ...last] };
+  // An open bug turns most runs with a full disk into failures.
+  for (const bugs of [undefined, 'fixed'])
+    for (const first of before)
+      for (const last of after) yield { servers, bugs, do: [...first, own, ...last] };
 }
 
 /** @returns The words after `zablab` of a run in which the verb has its effect; null if none was found. */

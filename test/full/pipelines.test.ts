@@ -19,7 +19,7 @@ function commandsIn(value: unknown, pattern = /zablab (?:check|fuzz)/): readonly
 
 const sound = 'zablab: 3\nensemble: { servers: 4 }\nsteps: [{ at: 0s, start: all }]\nuntil: 5s\n';
 /** It passes as it is written: only a search finds the bug. */
-const buggy = sound.replace('servers: 4', 'servers: 4, variants: [half-is-a-quorum]');
+const buggy = sound.replace('servers: 4', 'servers: 4, variants: [ack-before-sync]');
 
 function place(story: string) {
   const folder = folderWith({ 'story.yaml': story });

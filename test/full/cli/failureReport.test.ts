@@ -9,6 +9,7 @@ const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 /** 3 cannot write its log, and is elected although it lacks the answered write. The steps are out of order. */
 const LOST = `zablab: 3
+bugs: fixed
 ensemble: { servers: 3, variants: [vote-ignores-zxid, no-rollover] }
 network: { latency: 1ms }
 disk: { sync: 1ms }
@@ -40,7 +41,7 @@ it('the parts come in order on one screen, and the story fails again in the same
       ].join('.*'),
     ),
   );
-  expect(report.split('\n').length).toBeLessThanOrEqual(45);
+  expect(report.split('\n').length).toBeLessThanOrEqual(46);
   // No setting is a remedy for a bug.
   expect(out).not.toMatch(/^remedy/m);
   writeFileSync(join(directory, 'pasted.yaml'), /^ {2}zablab:.*?\n\n/ms.exec(report)?.[0] ?? '');

@@ -32,7 +32,6 @@ it.each([
   'fuzz old.yaml --runs 3 --workers 1',
   'fuzz old.yaml --runs 3 --workers 1 --find outage',
   'fuzz claim.mjs --runs 3 --workers 1',
-  'check old.yaml --fuzz 3 --workers 1 --no-built-in',
   'check claim.mjs --fuzz 3 --workers 1 --no-built-in',
   'run program.mjs --story old.yaml --fuzz 2',
 ])('%s names the step, the reason and the cure', async (line) => {
@@ -42,6 +41,12 @@ it.each([
   expect(err.split('even without')[0]).not.toMatch(/was found|passed|runs +\d/);
   expect(err).not.toContain('optional');
   expect(idleIn(out)).toEqual([expect.stringMatching(/reconfig.*at that time: 1/)]);
+});
+
+it('check gives such a story no verdict, and does not search it', async () => {
+  const { code, out } = await zablab('check old.yaml --fuzz 3 --workers 1');
+  expect(code).toBe(3);
+  expect(out).toMatch(/even without added faults.*reconfig.*at that time: 1[^]*not searched/);
 });
 
 it.each(['named', 'vain'])('does not advise `optional` for %s.yaml', async (name) => {

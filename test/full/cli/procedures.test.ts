@@ -156,8 +156,8 @@ it.each([
   [
     'roll: all, members: [1, 2, 3, 4], atMost: 9s',
     'servers: 3, release: ~3.6.1, tickTime: 200',
-    3,
-    'fails with ZOOKEEPER-3829',
+    1,
+    'ZOOKEEPER-3829',
   ],
   ['roll: all, members: [1, 2, 3, 4], atMost: 9s', 'servers: 3, release: ~3.6.2, tickTime: 200', 0, '✓'],
   ['roll: 9', undefined, 2, 's.yaml:5'],

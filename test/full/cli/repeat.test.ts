@@ -15,6 +15,8 @@ const story = (ensemble: string): string =>
   `zablab: 3\nensemble: { ${ensemble} }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, write: { path: /a, value: b } }\nuntil: 6s\n`;
 const files = {
   'my story.yaml': story('servers: 2, variants: [ack-before-sync]'),
+  // `check` searches only a story that passes as it is written.
+  'no write.yaml': story('servers: 2, variants: [ack-before-sync]').replace(/.*write.*\n/, ''),
   'sound.yaml': story('servers: 3'),
   'alone.yaml': story('servers: 1'),
   'zoo.cfg': `tickTime=500\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n${[1, 2].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`,
@@ -40,7 +42,7 @@ const subjects: readonly (readonly [words: readonly string[], usual: Typed])[] =
   [['fuzz', 'program.mjs'], { runs: '6', workers: '1' }],
   [['fuzz', 'claim.mjs'], { runs: '8', workers: '1' }],
   [['fuzz'], { exec: client('plain'), faults: 'loseReply', under: '/a' }],
-  [['check', 'my story.yaml'], { ...CHECK, fuzz: '2' }],
+  [['check', 'no write.yaml'], { ...CHECK, fuzz: '2' }],
   [['check', 'program.mjs'], CHECK],
   [['check', 'claim.mjs'], CHECK],
   [['run', 'program.mjs'], { fuzz: '40' }],

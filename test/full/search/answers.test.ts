@@ -246,7 +246,7 @@ steps: [{ at: 0s, start: all }, { at: 10s, roll: all, release: 3.5.8, members: [
   expect(JSON.stringify(checked[0].failures[0].report)).toContain('ZOOKEEPER-3829');
   expect(checked[0].failures[0].report.answers).toMatchObject({
     faults: { count: 0 },
-    precaution: { tried: [{ kind: 'upgradeTo', value: '3.9.5', helpsWithoutFaults: true }] },
+    precaution: { tried: [{ kind: 'upgradeTo', value: '3.10.0', helpsWithoutFaults: true }] },
   });
 });
 

@@ -87,7 +87,7 @@ describe.each(oneIn(2, Object.keys(RUNS) as Named[]))('a campaign of %s', (profi
     let recovered = 0;
     for (let index = 0; index < RUNS[profile]; index++) {
       const seed = seedOfCase('campaign', index);
-      const { played, verdict } = fuzzCase({ profile, isFull }, seed);
+      const { played, verdict } = fuzzCase({ profile, isFull, bugs: 'fixed' }, seed);
       const isKnown = verdict?.kind === 'recoverable' || verdict?.because.id !== 'fuzz.unexplained';
       if (played.failure !== null || verdict === null || !isKnown)
         wrong.push({ seed, failure: played.failure, verdict });

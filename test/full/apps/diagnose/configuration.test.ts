@@ -136,7 +136,7 @@ describe('three servers without a warning', () => {
           (id) => `["ZOO_SERVER_ID=${id}", "ZOO_SERVERS=${list}", "ZOO_SYNC_LIMIT=\${S:-7}"]`,
         ),
       ],
-      { syncLimit: 7, release: '3.8.6' },
+      { syncLimit: 7, release: '3.8.8' },
     ],
     [
       'Confluent',

@@ -156,14 +156,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       : null;
   const damage = damageOf(scenario, failure, retraced);
   return {
-    harms:
-      seen?.map((one) => ({
-        name: one.name,
-        atUs: one.atUs,
-        ...(one.name === 'different-data' && { toldUs: one.sinceUs }),
-        text: harmText(one),
-        title: titleOf(one),
-      })) ?? null,
+    harms: seen?.map(toldHarm) ?? null,
     seen: seen ?? [],
     argument,
     damage,
@@ -259,6 +252,14 @@ function mistakeFor(
 
 export const harmWordsIn = (language: keyof LocalText): typeof harmsInEnglish =>
   language === 'en' ? harmsInEnglish : harmsInChinese;
+
+export const toldHarm = (harm: HarmSeen): ToldHarm => ({
+  name: harm.name,
+  atUs: harm.atUs,
+  ...(harm.name === 'different-data' && { toldUs: harm.sinceUs }),
+  text: harmText(harm),
+  title: titleOf(harm),
+});
 
 export const harmText = (harm: HarmSeen): Required<LocalText> =>
   inEachLanguage((language) => {

@@ -53,11 +53,11 @@ export interface Found {
   readonly shrunk: Shrunk | null;
   /** The shortest story found. */
   readonly story: Scenario;
-  /** What has ended the shrinking early. After `late`, the result depends on the machine. */
+  /** What has ended the shrinking, or the examination, early. After `late`, the result depends on the machine. */
   readonly stopped: 'interrupted' | 'late' | 'fault' | null;
   /** What the shrinker has thrown, if `stopped` is `fault`. */
   readonly fault?: unknown;
-  /** Null if the run does not fail again, as when code of the user keeps variables between runs. */
+  /** Null if the run does not fail again, as when code of the user keeps variables between runs; or if it was interrupted. */
   readonly examined: Examined | null;
 }
 
@@ -92,7 +92,7 @@ export async function drive<Played extends Tally>(
   for (const shrinking of shrinkings) {
     const shortened = await shrinking;
     host.onShrunk?.();
-    const found = await examine(subject, shortened);
+    const found = await examineInTime(subject, shortened, failures, host);
     failures.push(found);
     await host.onFailure?.(found);
   }
@@ -150,6 +150,37 @@ async function shorten(
     return { group, drawn, shrunk, stopped };
   } catch (fault) {
     return { group, drawn, shrunk: null, stopped: isInterrupted() ? 'interrupted' : 'fault', fault };
+  }
+}
+
+/** After an interruption there is no time to play a longer run several times. */
+const EVENTS_IN_HASTE_MAX = 8_000;
+
+/** @returns The failure as the search knows it without playing it again. */
+export const unexamined = ({ group, drawn, shrunk }: Shortened): Found => ({
+  group,
+  drawn,
+  shrunk,
+  story: (shrunk ?? drawn).story,
+  stopped: 'interrupted',
+  examined: null,
+});
+
+/** An interruption may end the examination, but never loses the failure. @param earlier - Of the same search. */
+async function examineInTime(
+  subject: Subject,
+  found: Shortened,
+  earlier: readonly Found[],
+  { isInterrupted = () => false }: Pick<Host<Tally>, 'isInterrupted'>,
+): Promise<Found> {
+  const events = found.shrunk?.eventsAfter ?? found.group.first.failure.event;
+  const isTimeOver = earlier.some(({ stopped, examined }) => stopped === 'interrupted' && examined === null);
+  if (isInterrupted() && (isTimeOver || events > EVENTS_IN_HASTE_MAX)) return unexamined(found);
+  try {
+    return await examine(subject, found);
+  } catch (error) {
+    if (isInterrupted()) return unexamined(found);
+    throw error;
   }
 }
 

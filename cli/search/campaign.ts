@@ -2,9 +2,17 @@
 import { createHash } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
+import { badIn, type Remark } from '../../scenarios/run/account/account.ts';
 import type { Subject } from '../../search/subject.ts';
 import { type FailureGroup, merge, NO_RUNS, probeNames, type Tally, tallyOf } from '../../search/tally.ts';
-import { type ChunkResult, type ChunkTask, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
+import {
+  type ChunkResult,
+  type ChunkTask,
+  cutOff,
+  newStop,
+  requestStop,
+  type WorkerError,
+} from './fuzzTask.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
 import type { SearchPlan } from '../../search/driver.ts';
@@ -50,6 +58,8 @@ export interface CampaignListeners {
   onProgress?(done: Pick<Tally, 'runs' | 'events' | 'reached' | 'groups'>, elapsedMs: number): void;
   /** Called when a property breaks for the first time. */
   onBroken?(group: FailureGroup): void;
+  /** Called, possibly more than once, with what is bad in the user's story without added faults. */
+  onFailedAsWritten?(remark: Remark): void;
   readonly isInterrupted: () => boolean;
 }
 
@@ -65,6 +75,8 @@ const SAMPLE_RUNS = 20;
 const POLL_MS = 100;
 /** After an interruption, a run that does not end within this time is abandoned. */
 const STOP_TIMEOUT_MS = 1_000;
+/** A thread leaves its run after so much of that time, so that the earlier runs of its chunk still count. */
+const CUT_OFF_MS = 200;
 
 /** @returns The results of all runs, or of those done before an interruption. */
 export async function campaign(
@@ -144,7 +156,9 @@ class CampaignRun {
         requestStop(this.stop);
       // A pool that withdraws its chunks has a time limit of its own, and many finished runs in each chunk.
       if (this.isInterrupted && this.pool.withdraw === undefined) {
-        await Promise.race([Promise.all(this.underWay), later(STOP_TIMEOUT_MS)]);
+        await Promise.race([Promise.all(this.underWay), later(CUT_OFF_MS)]);
+        if (this.underWay.size > 0) cutOff(this.stop);
+        await Promise.race([Promise.all(this.underWay), later(STOP_TIMEOUT_MS - CUT_OFF_MS)]);
         break;
       }
       await Promise.race([...this.underWay, later(this.setting.pollMs ?? POLL_MS)]);
@@ -274,6 +288,8 @@ class CampaignRun {
     const broken = this.tally.groups.length;
     this.tally = merge(this.tally, tallyOf(chunk));
     for (const digest of chunk.digests) this.hash.update(digest);
+    for (const remark of badIn(chunk.account ?? []))
+      if (remark.isAsWritten === true) this.listeners.onFailedAsWritten?.(remark);
     for (const group of this.tally.groups.slice(broken)) this.listeners.onBroken?.(group);
     if (chunk.isReused === true) {
       this.reused.runs += chunk.runs;

@@ -137,7 +137,8 @@ function shrunkMessage({ group, drawn, shrunk, stopped, fault, examined }: Found
       id: 'fuzz.shrinkError',
       params: { error: oneLine(fault instanceof Error ? fault.message : String(fault)) },
     };
-  if (examined === null) return { id: 'fuzz.notShrunk', params: { why: 'notAgain' } };
+  if (examined === null)
+    return { id: 'fuzz.notShrunk', params: { why: stopped === 'interrupted' ? stopped : 'notAgain' } };
   const why =
     group.property === STUCK ? 'stuck' : isLate(examined.exhibit.failure) ? 'long' : (stopped ?? 'late');
   return { id: 'fuzz.notShrunk', params: { why } };
@@ -152,7 +153,8 @@ function factsOf(found: Found, { isDetailed }: Wording, context: Context): reado
   const isUnknown =
     (mistake ?? knownBug ?? procedure ?? faults[0] ?? null) === null &&
     shrunk !== null &&
-    examined?.budgetRanOut !== true &&
+    examined !== null &&
+    examined.budgetRanOut !== true &&
     isBuiltIn(group.first.failure) &&
     fixesAfter(release).length > 0;
   return [

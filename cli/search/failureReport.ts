@@ -19,6 +19,9 @@ import { savedStory } from '../live/programs/programStory.ts';
 import { causesOf } from '../output/report/causes.ts';
 import type { FailureRecord } from '../output/report/record.ts';
 import { type Context, contextOf } from '../terminal/context.ts';
+import { Interruption } from '../terminal/errors.ts';
+import { caught } from '../../sim/data/thrown.ts';
+import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
 import { commandOnFile, shellWords } from '../terminal/oneLine.ts';
 import type { Block } from '../terminal/table.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
@@ -87,10 +90,13 @@ export function withFiles(
   const limits = again.flatMap((word, at) =>
     /^--(?:max-)?faults$/.test(word) ? again.slice(at, at + 2) : [],
   );
-  if (examined === null) return { ...told, commands: { repeat } };
+  const name = [...origin.words, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
+  if (examined === null) {
+    const kept = found.stopped === 'interrupted' ? keptInHaste(found, name, folder) : {};
+    return { ...told, ...kept, commands: { repeat, ...kept.commands } };
+  }
   const { exhibit } = examined;
   const capsule = capsuleOfExhibit(exhibit, drawn.kept);
-  const name = [...origin.words, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
   const saved = folder.keep(name, writeCapsule(capsule));
   const program = exhibit.story.recorded === undefined ? null : origin.file;
   const faults = program && rerun && folder.keep(name, writeStory(savedStory(story)), '.yaml');
@@ -114,6 +120,25 @@ export function withFiles(
     commands,
     link: pageLink(page, [['run', capsuleToLink(capsule)]]),
   };
+}
+
+/** A capsule takes one more run, without the code of the user. If that is too slow or does not fail, the story is saved. */
+function keptInHaste(
+  { group, drawn, story }: Found,
+  name: string,
+  folder: FailureFolder,
+): Pick<FailureRecord, 'saved' | 'commands'> {
+  const { failure } = group.first;
+  const capsule = isBuiltIn(failure) ? caught(Interruption, () => capsuleOf(story, failure)) : null;
+  if (capsule === null || capsule instanceof Interruption) {
+    const saved = folder.keep(name, writeStory(withReleaseAndBugs(savedStory(story))), '.yaml');
+    return { saved, commands: { view: commandOnFile('view', saved) } };
+  }
+  const saved = folder.keep(name, writeCapsule(withKept(capsule, drawn.kept)));
+  const ways = (['replay', 'shrink', 'view'] as const).map(
+    (way) => [way, commandOnFile(way, saved)] as const,
+  );
+  return { saved, commands: Object.fromEntries(ways) };
 }
 
 /** The release of a bug has other bugs, too. */
@@ -160,5 +185,8 @@ export function capsuleOfExhibit({ story, failure, parts = {} }: Exhibit, kept =
   const capsule =
     failure.own === true ? capsuleOfOwn(story, failure, failure.event) : capsuleOf(story, failure, { parts });
   if (capsule === null) throw new Error('what broke once breaks again');
-  return kept > 0 && kept < story.steps.length ? { ...capsule, kept } : capsule;
+  return withKept(capsule, kept);
 }
+
+const withKept = (capsule: Capsule, kept: number): Capsule =>
+  kept > 0 && kept < capsule.story.steps.length ? { ...capsule, kept } : capsule;

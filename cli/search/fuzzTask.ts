@@ -13,7 +13,7 @@ import type { FaultLimits } from '../../search/faultLimits.ts';
 export interface ChunkTask extends Runs {
   /** Null: the pool has the subject. */
   readonly options: SubjectOptions | null;
-  /** Its first element becomes 1 when the thread should stop. Shared between threads. */
+  /** Its first element is no longer 0 when the thread should stop. Shared between threads. */
   readonly stop: Int32Array;
   /** The runs and events of this chunk so far, then in how many runs each probe was reached. Shared between threads. */
   readonly played?: Int32Array;
@@ -63,8 +63,13 @@ export interface ShrinkTask {
 export const newStop = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
 export const isStopped = (stop: Int32Array): boolean => Atomics.load(stop, 0) !== 0;
 export const requestStop = (stop: Int32Array): void => {
-  Atomics.store(stop, 0, 1);
+  Atomics.compareExchange(stop, 0, 0, 1);
 };
+/** Asks them not even to finish their runs. */
+export const cutOff = (stop: Int32Array): void => {
+  Atomics.store(stop, 0, 2);
+};
+export const isCutOff = (stop: Int32Array): boolean => Atomics.load(stop, 0) === 2;
 
 export const newSharedProgress = (): Int32Array => new Int32Array(new SharedArrayBuffer(16));
 export const writeProgress = (

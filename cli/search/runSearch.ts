@@ -3,13 +3,15 @@ import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { remarkText } from '../../api/message.ts';
 import { missedIn, type Remark, together } from '../../scenarios/run/account/account.ts';
-import { drive, type Found, type Host, type SearchPlan } from '../../search/driver.ts';
+import { drive, type Found, type Host, type SearchPlan, unexamined } from '../../search/driver.ts';
 import type { Subject } from '../../search/subject.ts';
 import { waitsForEvent } from '../../search/subjects/idleSteps.ts';
 import { fullName } from '../output/propertyText.ts';
 import { type Evidence, type FailureRecord, INTERRUPTED, runRemark } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
+import { unlessInterrupted } from '../terminal/errors.ts';
+import { stopThreads } from './code/supervisor.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { type Campaign, campaign, type CampaignListeners } from './campaign.ts';
 import { type FailureReport, type Origin, withFiles } from './failureReport.ts';
@@ -37,6 +39,8 @@ export interface Surroundings
     Pick<Host<CampaignResult>, 'onShrinking'> {
   /** Null: failures are not saved. */
   readonly origin: Origin | null;
+  /** Known before the search. Each run would add it to the account. */
+  readonly failedAsWritten?: readonly Remark[];
   /** By default, threads that end with the search. */
   readonly pool?: WorkerPool;
   /** An internal error in a run is not thrown, but returned with the runs before it. */
@@ -83,6 +87,7 @@ export async function runSearch(
     });
     around.onIdle?.(oneLine(remarkText(step, context.language)));
   };
+  const watching = endLateCode(context);
   try {
     const idle = (around.onIdle && (await subject.idleSteps?.())) ?? [];
     for (const step of idle) if (!waitsForEvent(step)) sayIdle(step);
@@ -101,8 +106,10 @@ export async function runSearch(
         if (fault !== null && (fault.problem !== undefined || around.keepsFault !== true))
           throw errorOf(fault);
         stillIdle(summary).filter(waitsForEvent).forEach(sayIdle);
-        if (plan.listed) worst = { worstFaults: worstFaults(summary, around.origin, context) };
-        await around.onCounted?.({ ...summary, ...worst });
+        await unlessInterrupted(async () => {
+          if (plan.listed) worst = { worstFaults: worstFaults(summary, around.origin, context) };
+          await around.onCounted?.({ ...summary, ...worst });
+        });
       },
       onShrinking(progress, group, groups) {
         if (group !== groups[reports.length]) return;
@@ -117,42 +124,65 @@ export async function runSearch(
       },
       onShrunk: () => context.progress.show(context.text({ id: 'progress.cause', params: {} })),
       async onFailure(found) {
-        const whole = await failureOf(found, around, context);
-        const needs =
-          isInterrupted() || subject.spanFrom === undefined
-            ? {}
-            : await neededBy(subject, found, whole, context);
-        const told = { ...whole, ...needs };
-        const report = {
-          ...found,
-          record: around.origin ? withFiles(found, told, around.origin, context) : told,
-        };
+        const report =
+          (await unlessInterrupted(() => reportOf(subject, found, around, context))) ??
+          (await reportOf(subject, unexamined(found), around, context));
         reports.push(report);
         around.onReport?.(report);
       },
     });
     if (around.origin?.file && !plan.find && !plan.listed && !done.last)
-      await completeBugs(subject, plan, reports, isInterrupted);
+      await unlessInterrupted(() => completeBugs(subject, plan, reports, isInterrupted));
     const { onAnswer, origin, isDetailed: isExact = false } = around;
     // With `find`, the answers would repeat the search, which has tried each fault.
     const asked = plan.listed ? { ...plan, find: null } : plan;
-    if (onAnswer)
-      await addAnswers(
-        reports,
-        { plan: asked, origin, events: done.events, pool, isInterrupted, isExact, onAnswer },
-        context,
-      );
-    const account = together(stillIdle(done), done.account, said);
+    const asking = { plan: asked, origin, events: done.events, pool, isInterrupted, isExact };
+    if (onAnswer) await unlessInterrupted(() => addAnswers(reports, { ...asking, onAnswer }, context));
+    const account = together(
+      stillIdle(done),
+      done.account,
+      said,
+      done.runs === 0 ? (around.failedAsWritten ?? []) : [],
+    );
     const summary = { ...done, ...worst, account, isInterrupted: done.isInterrupted || isInterrupted() };
     return { summary, reports, evidence: evidenceOf(plan, summary, reports, context) };
   } finally {
+    clearInterval(watching);
     if (around.pool === undefined) await pool.stop();
   }
 }
 
+/** How long code of the user may run after a signal, for the report of its failure. */
+const LATE_CODE = { pollMs: 100, polls: 10 };
+
+/** The threads of that code do not look out for a signal. */
+function endLateCode({ io: { isInterrupted } }: Context): NodeJS.Timeout | undefined {
+  if (isInterrupted === undefined) return undefined;
+  let polls = 0;
+  return setInterval(() => {
+    if (isInterrupted() && ++polls > LATE_CODE.polls) stopThreads();
+  }, LATE_CODE.pollMs);
+}
+
+/** Saves the failure, too. */
+async function reportOf(
+  subject: Subject,
+  found: Found,
+  around: Surroundings,
+  context: Context,
+): Promise<FailureReport> {
+  const whole = await failureOf(found, around, context);
+  const needs =
+    around.isInterrupted?.() === true || subject.spanFrom === undefined
+      ? {}
+      : await unlessInterrupted(() => neededBy(subject, found, whole, context));
+  const told = { ...whole, ...needs };
+  return { ...found, record: around.origin ? withFiles(found, told, around.origin, context) : told };
+}
+
 async function addAnswers(reports: FailureReport[], asking: Asking, context: Context): Promise<void> {
   const [only, second] = reports;
-  if (only === undefined || second !== undefined) return;
+  if (only === undefined || second !== undefined || asking.isInterrupted()) return;
   const answers = await (await import('./answers/answers.ts')).answersFor(only, asking, context);
   reports[0] = { ...only, record: { ...only.record, answers } };
 }

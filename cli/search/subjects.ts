@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { resolveScenario } from '../../api/runs.ts';
+import type { Remark } from '../../scenarios/run/account/account.ts';
 import { breachesOf } from '../../scenarios/run/failure.ts';
 import { withOverlaps } from '../../search/overlap/withOverlaps.ts';
 import { profileSubject } from '../../search/defaultSubject.ts';
@@ -15,16 +16,18 @@ import { overCases } from '../../search/subjects/cases.ts';
 import { asking } from '../../search/subjects/asking.ts';
 import { tellingLimits } from './faultOptions.ts';
 
+type OnRemark = (remark: Remark) => void;
+
 let last: { readonly key: string; readonly subject: Promise<Subject> } | null = null;
 
 /** A thread gets many tasks about one subject. @throws InputError about a file of the user. */
-export function subjectOf(options: SubjectOptions): Promise<Subject> {
+export function subjectOf(options: SubjectOptions, onFailedAsWritten?: OnRemark): Promise<Subject> {
   const key = JSON.stringify(options);
   if (last?.key === key) return last.subject;
   const subject =
     'code' in options
       ? plainSubject(options)
-      : newSubject(options).then((runs) =>
+      : newSubject(options, onFailedAsWritten).then((runs) =>
           tellingLimits(asking(runs, { ...options, about: 'story' in options ? 'harms' : 'model' }), options),
         );
   last = { key, subject };
@@ -39,8 +42,8 @@ const isForSplitBrain = (options: SubjectOptions): boolean =>
   ('profile' in options && options.profile === 'split-brain') ||
   ('find' in options && options.find === 'split-brain');
 
-async function newSubject(options: SubjectOptions): Promise<Subject> {
-  const subject = await plainSubject(options);
+async function newSubject(options: SubjectOptions, onFailedAsWritten?: OnRemark): Promise<Subject> {
+  const subject = await plainSubject(options, onFailedAsWritten);
   if (!isForSplitBrain(options) || subject.listed || 'skipsOverlaps' in options) return subject;
   return withOverlaps(subject, {
     isHarmSought: 'find' in options && options.find === 'split-brain',
@@ -48,8 +51,11 @@ async function newSubject(options: SubjectOptions): Promise<Subject> {
   });
 }
 
-async function plainSubject(options: SubjectOptions): Promise<Subject> {
-  if ('story' in options) return overCases(options, (story) => storySubject(story, options));
+async function plainSubject(options: SubjectOptions, onFailedAsWritten?: OnRemark): Promise<Subject> {
+  if ('story' in options)
+    return overCases(options, (story, label) =>
+      storySubject(story, options, (remark) => onFailedAsWritten?.({ ...remark, ...(label && { label }) })),
+    );
   if ('profile' in options)
     return options.profile === 'clients'
       ? clientsSubject(options, playProgram)

@@ -6,7 +6,8 @@ import { breachesOf, type Failure, failureOf } from '../../scenarios/run/failure
 import type { RunResult } from '../../scenarios/run/runResult.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
-import type { Context } from '../terminal/context.ts';
+import type { Inquiry } from '../../search/damage/inquiry.ts';
+import type { Context, FoundSoFar } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 
 /** The report of a shorter run follows at once. */
@@ -16,26 +17,23 @@ const EVENTS_OF_REPLAYS = 50_000;
 /** All cases of a story share one line. */
 const fileOf = (shown: string): string => shown.replace(/#[\w-]+$/, '');
 
-export const foundIn = (shown: string, { found }: Context) => found.get(fileOf(shown));
+export const foundIn = (shown: string, { found }: Context): FoundSoFar | undefined =>
+  found.get(fileOf(shown));
 
 /**
- * Notes the first failure of an input, and prints it once.
+ * Notes a failure of an input, and prints the first one once.
  *
  * @param events - A measure of the work that is still to come.
  */
-export function tellRemark(
-  shown: string,
-  remark: Remark | undefined,
-  events: number,
-  context: Context,
-): void {
-  if (remark === undefined) return;
+export function tellRemark(shown: string, remark: Remark, events: number, context: Context): void {
   // The report has the rest of the sentence.
   const [clause] = remarkText(remark, context.language).split(/; |；/);
   const line = oneLine(`${shown}: ${clause}`);
-  const found = foundIn(shown, context) ?? { remark, line, isTold: false };
+  const found = foundIn(shown, context) ?? { account: [remark], line, isTold: false };
+  const isNew = !found.account.some(({ name }) => name === remark.name);
+  const account = isNew ? ([...found.account, remark] as const) : found.account;
   const isDue = !found.isTold && events > EVENTS_WORTH_A_LINE;
-  context.found.set(fileOf(shown), { ...found, isTold: found.isTold || isDue });
+  context.found.set(fileOf(shown), { ...found, account, isTold: found.isTold || isDue });
   if (isDue) context.io.stderr.write(`${found.line}\n`);
 }
 
@@ -54,5 +52,12 @@ export function tellViolation(shown: string, story: RunDescription, run: ZabRun,
   if (failure !== null) tellRemark(shown, failureEntry(failure), run.world.eventCount, context);
 }
 
-export const tellResult = (shown: string, { account, events }: RunResult, context: Context): void =>
-  tellRemark(shown, badIn(account)[0], events, context);
+export function tellResult(shown: string, { account, events }: RunResult, context: Context): void {
+  for (const remark of badIn(account)) tellRemark(shown, remark, events, context);
+}
+
+/** Notes what the failure of an input has harmed. */
+export function noteHarms(shown: string, harms: Inquiry['harms'], context: Context): void {
+  const found = foundIn(shown, context);
+  if (found !== undefined) context.found.set(fileOf(shown), { ...found, harms });
+}

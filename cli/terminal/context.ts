@@ -2,6 +2,8 @@
 import { createRequire } from 'node:module';
 import { type Language, languageOf, languages } from '../../scenarios/text/language.ts';
 import type { Remark } from '../../scenarios/run/account/account.ts';
+import type { Inquiry } from '../../search/damage/inquiry.ts';
+import type { About } from './about.ts';
 import { InputError } from './errors.ts';
 import { guarded } from './guard.ts';
 import type { Io, Output } from './io.ts';
@@ -12,13 +14,23 @@ import { Progress } from './progress.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
 import { oneLine } from './oneLine.ts';
 
+export interface FoundSoFar {
+  readonly account: readonly [Remark, ...Remark[]];
+  /** About the first failure. */
+  readonly line: string;
+  readonly isTold: boolean;
+  readonly harms?: Inquiry['harms'];
+}
+
 export interface Context {
   readonly io: Io;
   readonly language: Language;
   /** The reports that the command has written, by format. */
   readonly reported: Set<string>;
-  /** The first failure of each input so far, by its name as it is shown. */
-  readonly found: Map<string, { readonly remark: Remark; readonly line: string; readonly isTold: boolean }>;
+  /** The failures of each input so far, by its name as it is shown. */
+  readonly found: Map<string, FoundSoFar>;
+  /** What a command with one subject works on, for the reports of an interruption. */
+  readonly subject: { about?: About };
   readonly progress: Progress;
   /** @returns The message in the language of this command. */
   text(message: CliMessage): string;
@@ -42,6 +54,7 @@ export function contextOf(io: Io, language: Language): Context {
     language,
     reported: new Set(),
     found: new Map(),
+    subject: {},
     text: (message) => tell(message, language),
     explainTerms: language === 'zh-CN' ? termExplainer() : (text) => text,
     paint: paintFor,

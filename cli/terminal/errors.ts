@@ -84,3 +84,15 @@ export function systemCode(error: unknown): string | null {
 export class Interruption extends Error {
   override readonly name = 'Interruption';
 }
+
+/** For work that only adds to a result, which must not be lost with it. @returns Null after an `Interruption`. */
+export async function unlessInterrupted<Result>(
+  work: () => Result | Promise<Result>,
+): Promise<Result | null> {
+  try {
+    return await work();
+  } catch (error) {
+    if (error instanceof Interruption) return null;
+    throw error;
+  }
+}

@@ -58,13 +58,13 @@ const bothListed = (a: Listed, b: Listed): Listed => ({
 /** Run 1 is played in each case, up to the first that fails. The cases take turns with the later runs. */
 export function overCases(
   { story, cases = [] }: { readonly story: Scenario; readonly cases?: readonly Case[] | undefined },
-  subjectOf: (story: Scenario) => Subject,
+  subjectOf: (story: Scenario, label: LocalText | undefined) => Subject,
 ): Subject {
-  const first = subjectOf(asRead(story, cases[0]));
+  const first = subjectOf(asRead(story, cases[0]), cases[0]?.label);
   if (cases[0]?.label === undefined) return first;
   const subjects = [first];
   const at = (index = 0): Subject =>
-    (subjects[index] ??= subjectOf(asRead(cases[index]?.story ?? story, cases[index])));
+    (subjects[index] ??= subjectOf(asRead(cases[index]?.story ?? story, cases[index]), cases[index]?.label));
   const marked = (drawn: Drawn, index = 0): Drawn => ({
     ...drawn,
     case: { index, label: cases[index]?.label },

@@ -17,6 +17,7 @@ import { failureIn, type Judged, judgeStory } from '../../scenarios/run/judge.ts
 import { playStory } from '../../scenarios/run/play.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
@@ -168,11 +169,22 @@ function inStoryAsWritten(remark: Remark): LocalText {
 }
 
 /** A violation ends a run before its steps are judged. Those that happen in the whole run have happened, too. */
-function accountAsWritten(own: Scenario, eventsMax: number): Account {
-  const resolved = resolveScenario(own);
-  const { account, failure } = judgeStory(resolved, { eventsMax });
-  if (failure === null || failure.own === true) return account;
-  const whole = judgeStory(resolved, { eventsMax, expected: [...propertyNames, LEADERLESS] }).account;
+function accountAsWritten(
+  own: Scenario,
+  accepted: readonly string[],
+  eventsMax: number,
+  onJudged: (account: Account) => void,
+): Account {
+  let violating = null as ResolvedScenario | null;
+  const account = unlessAccepted(own, accepted, (story) => {
+    const resolved = resolveScenario(story);
+    const judged = judgeStory(resolved, { eventsMax });
+    violating = judged.failure === null || judged.failure.own === true ? null : resolved;
+    return judged.account;
+  });
+  onJudged(account);
+  if (violating === null) return account;
+  const whole = judgeStory(violating, { eventsMax, expected: [...propertyNames, LEADERLESS] }).account;
   return [...account, ...whole.filter(({ kind, outcome }) => kind === 'step' && outcome === 'seen')];
 }
 
@@ -196,6 +208,7 @@ const notRecovered = (
 export function storySubject(
   own: Scenario,
   { isFull = false, isAdapted = false, find, verbs, maxFaults, accept = [], eachFault }: StoryOptions = {},
+  onFailedAsWritten?: (remark: Remark) => void,
 ): Subject & { readonly frame: Frame } {
   const gaps = find === 'split-brain' && eachFault === undefined ? gapsIn(own, verbs) : null;
   const isForOverlaps = gaps !== null && rulesOutSplitBrain(gaps);
@@ -208,14 +221,17 @@ export function storySubject(
     watchesLeaders: gaps !== null,
   };
   const { expectedInRecovery: expected, eventsMax } = frame;
-  const plain = unlessAccepted(own, namedBugs(accept), (one) => accountAsWritten(one, eventsMax));
-  const idle = idleSteps(own, plain);
-  const asWritten = together(idle, plain).flatMap((entry): Account => {
+  const inEachRun = (entry: Entry): Account => {
     if (entry.kind === 'expectation') return isAdapted ? [] : [{ ...entry, runs: 0, isAsWritten: true }];
     // What is added may hide a failure of the story.
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry), isAsWritten: true }];
     return entry.kind === 'step' || entry.name === ENSEMBLE || entry.topic === 'accepted' ? [entry] : [];
+  };
+  const plain = accountAsWritten(own, namedBugs(accept), eventsMax, (account) => {
+    for (const remark of badIn(account.flatMap(inEachRun))) onFailedAsWritten?.(remark);
   });
+  const idle = idleSteps(own, plain);
+  const asWritten = together(idle, plain).flatMap(inEachRun);
   const isNews = ({ of }: Entry): boolean => !badIn(plain).some(({ name }) => name === of);
   const space = storySpace(frame, find !== undefined);
   const independent: SubjectOfStories = {

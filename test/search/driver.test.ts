@@ -79,6 +79,12 @@ it.each([
   ]);
 });
 
+it('keeps a failure whose examination is interrupted', async () => {
+  const subject = { ...model, exhibit: () => Promise.reject(new Error('called off')) };
+  const { failures } = await searched({ isInterrupted: () => true }, {}, subject);
+  expect(failures).toMatchObject([{ stopped: 'interrupted', story: { seed: '1/0' }, examined: null }]);
+});
+
 it('keeps a failure that does not happen again', async () => {
   const { failures } = await searched({}, {}, { ...model, shrink: () => null, exhibit: () => null });
   expect(failures).toMatchObject([{ group: { first: { index: 0 } }, examined: null }]);

@@ -8,12 +8,12 @@ import type { Candidate, CheckResult } from './checkResult.ts';
 
 /** @returns The failure of a file whose check was interrupted; null if it had none so far. */
 export function failureSoFar({ about }: Candidate, context: Context): CheckResult | null {
-  const { remark } = foundIn(about.shown, context) ?? {};
-  if (remark === undefined || about.subject === 'search') return null;
-  const summary = remarkText(remark, context.language);
+  const { account } = foundIn(about.shown, context) ?? {};
+  if (account === undefined || about.subject === 'search') return null;
+  const summary = remarkText(account[0], context.language);
   return judged(
     about,
-    { account: [remark], summary, command: ['run', about.shown, ...(about.changes ?? [])] },
+    { account, summary, command: ['run', about.shown, ...(about.changes ?? [])] },
     context,
   );
 }

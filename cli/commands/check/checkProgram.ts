@@ -23,7 +23,7 @@ import { type Origin, stemOf } from '../../search/failureReport.ts';
 import type { Limits } from '../../search/fuzzOptions.ts';
 import { programFailures } from '../../search/searchRecord.ts';
 import type { Context } from '../../terminal/context.ts';
-import { InputError } from '../../terminal/errors.ts';
+import { InputError, unlessInterrupted } from '../../terminal/errors.ts';
 import type { CheckedFile } from './checkedFiles.ts';
 import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
@@ -235,10 +235,13 @@ async function checkInvariant(
   const record = judged({ ...about, subject: 'invariant' }, evidence, context);
   if (found.cases.length > 1) return record;
   const accepted = found.added.accept ?? [];
-  return record.failures[0]?.kind === 'expectation' ||
-    (limits === null && record.failures[0]?.kind === 'property')
-    ? await withCause(record, story, accepted, context)
-    : await withCauseOfDelays(record, story, { seed, runs: counts.runs, accept: accepted }, context);
+  const { kind } = record.failures[0] ?? {};
+  const explained = await unlessInterrupted(() =>
+    kind === 'expectation' || (limits === null && kind === 'property')
+      ? withCause(record, story, accepted, context)
+      : withCauseOfDelays(record, story, { seed, runs: counts.runs, accept: accepted }, context),
+  );
+  return explained ?? record;
 }
 
 /** Without `--fuzz`, `check` shrinks nothing and writes no file. @returns Null if it was interrupted before a failure. */
@@ -268,5 +271,6 @@ async function search(
   };
   const failures = limits === null ? 'explained' : 'shrunk';
   const done = await runSearch(subject, { endsAtFailure: true, ...plan, failures }, around, context);
-  return done.summary.isInterrupted && done.reports.length === 0 ? null : done;
+  const hasFailed = done.reports.length > 0 || verdictOf(done.summary.account) === 'failed';
+  return done.summary.isInterrupted && !hasFailed ? null : done;
 }

@@ -7,6 +7,7 @@ import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import type { Context } from '../../terminal/context.ts';
+import { unlessInterrupted } from '../../terminal/errors.ts';
 import type { Candidate } from './checkResult.ts';
 import { runSearch } from '../../search/runSearch.ts';
 import { withCauseOfDelays } from './withCause.ts';
@@ -47,7 +48,8 @@ export function searchCandidate(
       };
       const around = { origin: originOf(setting, kept), onIdle, onBroken, isInterrupted, isDetailed };
       const done = await runSearch(await subjectOf(setting.options), setting, around, context);
-      if (done.summary.isInterrupted && done.reports.length === 0) return null;
+      if (done.summary.isInterrupted && badIn(done.summary.account).length === 0 && done.reports.length === 0)
+        return null;
       const record = searchRecord(about, { ...places, setting }, done, context);
       if (setting.story === null) return record;
       const repaired = context.text(checkMessage('check.repaired', { settings: repairs }));
@@ -57,7 +59,10 @@ export function searchCandidate(
       const { cases = [{ story: setting.story }] } = 'cases' in setting.options ? setting.options : {};
       const failing = cases.find((one) => one.label?.en === label);
       if (failing === undefined) return record;
-      return await withCauseOfDelays(record, failing.story, { ...setting, runs: done.summary.runs }, context);
+      const searched = { ...setting, runs: done.summary.runs };
+      return (
+        (await unlessInterrupted(() => withCauseOfDelays(record, failing.story, searched, context))) ?? record
+      );
     },
   };
 }

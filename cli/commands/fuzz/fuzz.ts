@@ -1,7 +1,7 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
 import { say } from '../../../api/message.ts';
 import { resolveScenario } from '../../../api/runs.ts';
-import { badIn, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { badIn, type Remark, verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Language } from '../../../scenarios/text/language.ts';
 import type { Path } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
@@ -56,6 +56,8 @@ import { BUILD } from '../../../scenarios/run/version.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
 import { casesIn, type FoundStory, isOfStory, openInput } from '../../stories/storySource.ts';
+import { tellRemark } from '../../stories/early.ts';
+import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { continuedSetting } from './continuedSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { fuzzCommand } from './declaration.ts';
@@ -87,7 +89,6 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
   const setting = await continuedSetting(input, typed, io);
   // The command that repeats a failure must work without workers.
   const queue = setting.isChosen === true ? null : redisAddress(typed.queue, io.env);
-  const subject = await subjectOf(setting.options);
   const story =
     input === null || input.kind === 'program'
       ? null
@@ -101,6 +102,12 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     folder: new FailureFolder(typed.out, io),
     page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
   };
+  context.subject.about = about;
+  const failedAsWritten: Remark[] = [];
+  const subject = await subjectOf(setting.options, (remark) => {
+    failedAsWritten.push(remark);
+    tellRemark(about.shown, remark, Infinity, context);
+  });
   const warnings = [
     ...(story === null ? [] : warningsOf(story, setting.release, language)),
     ...[...standInWarnings(setting.standIns), ...(setting.warnings ?? [])].map((one) => ({
@@ -113,6 +120,7 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     setting,
     queue,
     subject,
+    failedAsWritten,
     about,
     kept,
     warnings,
@@ -178,10 +186,11 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     if (command !== null) print([paint.cyan(`  ${oneLine(command)}`)]);
   };
   const around = {
-    ...progressOf(setting, context),
+    ...progressOf(setting, about, context),
     origin: originOf(setting, kept),
     pool,
     isInterrupted,
+    failedAsWritten: what.failedAsWritten,
     keepsFault: true,
     isDetailed: isDetailed || what.isJson,
     onIdle: (sentence: string) => print(wrap(`! ${sentence}`, columns, '  ').map(paint.yellow)),
@@ -227,7 +236,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   if (worst.length > 0) print(['', ...worst]);
   const checked = searchRecord(about, { setting, warnings, positionOf }, done, context);
   for (const { sentence } of checked.warnings.slice(warnings.length)) stderr.write(`${oneLine(sentence)}\n`);
-  if (!summary.isInterrupted) print(unreportedLines(setting, done, checked, layout, context));
+  print(unreportedLines(setting, done, checked, layout, context));
   print((evidence[0] ?? '') === '' ? evidence : ['', ...evidence]);
   const notes =
     willReport(setting, summary) && !isDetailed ? briefLines(summary, setting, layout, context) : [];
@@ -261,7 +270,7 @@ function unreportedLines(
   const rest = checked.failures.slice(reports.length).filter((one) => needsReason || !isListed(one));
   return [
     ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
-    ...missedLines(checked, layout, context),
+    ...(summary.isInterrupted ? [] : missedLines(checked, layout, context)),
     // Whoever looks for a bug or a harm wants to see it.
     ...((setting.bug ?? setting.find) === null ? acceptLines(checked, layout, context) : []),
   ];
@@ -306,16 +315,18 @@ async function openPool(
 }
 
 /** Says at once when a property is violated, and when a failure has led to a harm. */
-function progressOf(setting: FuzzSetting, context: Context): Omit<Surroundings, 'origin'> {
+function progressOf(setting: FuzzSetting, { shown }: About, context: Context): Omit<Surroundings, 'origin'> {
   const progress = new FuzzProgress(setting, context);
   const harmful = new Set<number>();
   return {
     onProgress: (soFar, elapsedMs) => progress.show(soFar, elapsedMs),
     onBroken({ property, first }) {
       const params = { property: fullName(property, context), run: first.index };
-      if (setting.find === null && !setting.listed)
-        progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
+      if (setting.find !== null || setting.listed) return;
+      progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
+      tellRemark(shown, failureEntry(first.failure), 0, context);
     },
+    onFailedAsWritten: (remark) => tellRemark(shown, remark, Infinity, context),
     onShrinking({ harm }, { first }) {
       if (harm === undefined || first.harm !== undefined || harmful.has(first.index)) return;
       harmful.add(first.index);

@@ -79,6 +79,7 @@ function detailLines(failure: FailureRecord, context: Context): readonly string[
   const text = plainDetails(failure, context)
     .join('\n')
     .replace(/^\n+|\n+$/g, '');
+  if (text === '') return [];
   const fence = fenceFor(text, 3);
   return [`${fence}text`, ...text.split(/\r\n?|\n/).map(oneLine), fence].map((line) =>
     `    ${line}`.trimEnd(),

@@ -11,6 +11,7 @@ import {
   type Checked,
   commandOf,
   type FailureRecord,
+  INTERRUPTED,
   type Note,
   type Subject,
 } from './record.ts';
@@ -42,12 +43,14 @@ export function problemsOf(checked: Checked, context: Context, marks: Marks = 'f
   switch (checked.kind) {
     case 'judged': {
       const { failures, missed, warnings } = checked;
+      // An interruption takes no verdict from what has failed.
+      const hasVerdict = failures.length > 0 && missed.some(({ name }) => name === INTERRUPTED.name);
       return [
         ...failures.map((failure) => ({ ...error(failure), text: lineOf(failure, context), failure })),
         ...missed
           .map((one): Problem => ({ ...error(one), isMissed: true }))
           .map((one, index) =>
-            marks === 'first' && index + failures.length > 0
+            hasVerdict || (marks === 'first' && index + failures.length > 0)
               ? one
               : { ...one, text: context.text(recordMessage('record.noVerdict', one)) },
           ),

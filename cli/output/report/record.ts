@@ -35,6 +35,7 @@ import {
 } from '../../../scenarios/run/account/account.ts';
 import { warningTexts } from '../../../scenarios/run/account/remarkText.ts';
 import { remarkText } from '../../../api/message.ts';
+import type { About } from '../../terminal/about.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type CliMessage, tell } from '../../terminal/language/message.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
@@ -42,19 +43,7 @@ import type { Block } from '../../terminal/table.ts';
 import { recordMessage } from './texts.ts';
 import type { HarmAnswer } from '../../../search/answers/answers.ts';
 
-/** `search`: random runs of the model or of a story. `command`: that of `--exec`. `other`: a file that is not checked. */
-export type Subject =
-  'story' | 'program' | 'invariant' | 'capsule' | 'homework' | 'search' | 'command' | 'other';
-
-export interface About {
-  readonly subject: Subject;
-  /** The file, the command, or the name of what is built in. */
-  readonly shown: string;
-  /** The argument in which the file was found, as typed; null: it is not a file. */
-  readonly folder: string | null;
-  /** The options that change it, as typed. */
-  readonly changes?: readonly string[];
-}
+export type { About, Subject } from '../../terminal/about.ts';
 
 export interface Note {
   /** One line that can stand alone. */

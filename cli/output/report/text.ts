@@ -108,9 +108,9 @@ export function repeatLines(
 ): readonly string[] {
   const repeats = all.filter((one) => isRepeat(one, all, layout));
   const names = list([...new Set(repeats.map(({ name }) => fullName(name, context)))], context.language);
-  return repeats.length === 0
-    ? []
-    : wrap(oneLine(context.text(recordMessage('record.sameCause', { names }))), layout.columns, '  ');
+  const isOfSearch = repeats.some(({ run }) => run !== undefined);
+  const text = context.text(recordMessage('record.sameCause', { names, isOfSearch }));
+  return repeats.length === 0 ? [] : wrap(oneLine(text), layout.columns, '  ');
 }
 
 /** @returns What accepts the known bugs among the failures, and the release that has their fixes. */

@@ -116,8 +116,8 @@ export const english = {
       ? 'this is violated even with the fix'
       : `this has another cause than the harm: ${p.bugs.join(', ')}`,
   'record.alsoViolated': (p: { names: string }) => `other violated properties: ${p.names}`,
-  'record.sameCause': (p: { names: string }) =>
-    `Other runs violate ${p.names} for a cause above; --detail has their reports.`,
+  'record.sameCause': (p: { names: string; isOfSearch: boolean }) =>
+    `${p.isOfSearch ? 'Other runs violate' : 'The run also violates'} ${p.names} for a cause above; --detail has their reports.`,
   'record.causeAbove': (p: { name: string }) => `The cause is that of ${p.name}, above.`,
   'record.harm': () => 'harm',
   'record.harmless': (p: { sought: HarmName | null; command: string | null }) =>

@@ -73,14 +73,28 @@ function writeFiles(
         unlessRefused(() => writeOutput(path, `--${format}`, formats[format](report, context, {}), place));
 }
 
+/** @param ofCommand - For a command that has not got as far as its subject. */
+function recordSoFar(ofCommand: About, command: readonly string[], context: Context): Checked {
+  const [shown] = context.found.keys();
+  const folder = shown !== undefined && existsSync(resolve(context.io.directory, shown)) ? shown : null;
+  const subject = shown?.endsWith('.zsim') === true ? 'capsule' : 'story';
+  const about =
+    context.subject.about ?? (shown === undefined ? ofCommand : ({ subject, shown, folder } as const));
+  const found = [...context.found.values()];
+  const account = [...found.flatMap((one) => one.account), INTERRUPTED];
+  const summary = context.text(recordMessage('record.interrupted'));
+  const record = judged(about, { account, summary, command }, context);
+  const [first, ...others] = record.failures;
+  const harms = found[0]?.harms;
+  if (first === undefined || harms === undefined) return record;
+  const inquiry = { harms, damage: null, mistake: null, needs: [], story: null };
+  return { ...record, failures: [{ ...first, inquiry }, ...others] };
+}
+
 function recordOf(argv: readonly string[], ending: Ending, context: Context): Checked {
   const typed = argv.map(withoutPassword);
   const about: About = { subject: 'other', shown: shellWords(['zablab', ...typed]), folder: null };
-  if (ending.how === 'interrupted' || ending.how === 'stopped') {
-    const found = [...context.found.values()].map(({ remark }) => remark);
-    const summary = context.text(recordMessage('record.interrupted'));
-    return judged(about, { account: [...found, INTERRUPTED], summary, command: typed }, context);
-  }
+  if (ending.how === 'interrupted' || ending.how === 'stopped') return recordSoFar(about, typed, context);
   const { error } = ending;
   const line = inputErrorLine(error, context.language);
   if (line === null) {

@@ -1,7 +1,8 @@
 /** A signal that comes while a command explains a failure. */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
@@ -31,6 +32,9 @@ steps:
   - { at: 17s, start: 3 }
 `;
 
+/** `run` names a violation before the end of the story, and the harm after that. */
+const CUES: Readonly<Record<string, RegExp>> = { run: /leads to/, fuzz: /violate/ };
+
 /** Sends the signal when the command has named the violation. */
 async function interrupted(signal: NodeJS.Signals, ...words: readonly string[]) {
   const folder = folderWith({ 'long.yaml': story });
@@ -43,12 +47,11 @@ async function interrupted(signal: NodeJS.Signals, ...words: readonly string[]) 
   let err = '';
   child.stderr.on('data', (chunk: Buffer) => {
     err += String(chunk);
-    // `run` names it before the end of the story, and the harm after that.
-    if (err.includes(words[0] === 'run' ? 'leads to' : 'is violated') && !child.killed) child.kill(signal);
+    if ((CUES[words[0] ?? ''] ?? /is violated/).test(err) && !child.killed) child.kill(signal);
   });
   expect(await exited).toEqual([130, null]);
   const read = (name: string): string => readFileSync(join(folder.path, name), 'utf8');
-  return { out: await out, files: readdirSync(folder.path).sort(), read };
+  return { out: await out, err, files: readdirSync(folder.path).sort(), read };
 }
 
 it('ends run while it looks for the cause of a failure, and leaves the history whole', async () => {
@@ -81,3 +84,49 @@ it.each(['explain', 'diagnose'])(
     expect(JSON.parse(out)).toMatchObject({ interrupted: true, verdict: 'failed' });
   },
 );
+
+it('run saves the harm that it has printed, under the name of its story', async () => {
+  const { out, err, read } = await interrupted('SIGTERM', 'run', 'long.yaml', '--json', '--junit', 'r.xml');
+  const [, harm = 'no harm is printed'] = /leads to: (.*)/.exec(err) ?? [];
+  expect(JSON.parse(out)).toMatchObject({ checked: [{ subject: 'story', file: 'long.yaml' }] });
+  expect(out).toContain(harm);
+  expect(read('r.xml')).toContain(harm);
+  expect(read('r.xml')).toContain('<testcase name="long.yaml"');
+  expect(read('r.xml')).not.toContain('no verdict');
+});
+
+it('fuzz reports and saves the failure that it has announced', async () => {
+  const words = ['fuzz', '--bug', 'no-trunc', '--json', '--junit', 'r.xml'];
+  const { out, read } = await interrupted('SIGINT', ...words);
+  const { failures } = JSON.parse(out) as { failures: readonly [{ name: string; saved: string }] };
+  expect(read(failures[0].saved)).toContain('no-trunc');
+  expect(read('r.xml')).toContain(failures[0].name);
+  expect(read('r.xml')).not.toContain('no verdict');
+});
+
+it('fuzz says first that the story fails as it is written, and reports that', async () => {
+  const { out, err } = await interrupted('SIGINT', 'fuzz', 'long.yaml', '--json');
+  expect(err).toMatch(/long.yaml: in the story as it is written/);
+  expect(JSON.parse(out)).toMatchObject({ verdict: 'failed', checked: [{ subject: 'search' }] });
+});
+
+it.skipIf(process.platform === 'win32')('ends while it reads its story from a pipe', async () => {
+  const folder = folderWith({});
+  onTestFinished(() => folder.remove());
+  const path = join(folder.path, 'pipe');
+  execFileSync('mkfifo', [path]);
+  const child = spawn(process.execPath, [binary, 'check', path], { stdio: 'ignore' });
+  // This returns when the command has opened the other end.
+  await using _writer = await open(path, 'w');
+  child.kill('SIGTERM');
+  expect([130, 'SIGINT']).toContain((await once(child, 'exit')).find((one) => one !== null));
+});
+
+it('ends while nobody reads its output', async () => {
+  const folder = folderWith({ 'long.yaml': story });
+  onTestFinished(() => folder.remove());
+  const child = spawn(process.execPath, [binary, 'run', 'long.yaml', '--detail'], { cwd: folder.path });
+  await once(child.stderr, 'data');
+  child.kill('SIGTERM');
+  expect(await once(child, 'exit')).toEqual([130, null]);
+});

@@ -78,7 +78,8 @@ export const chinese: Translation<typeof english> = {
   'record.otherCause': (p) =>
     p.bugs.length === 0 ? '即使修复之后，它仍被违反' : `它的原因与危害的不同：${p.bugs.join('、')}`,
   'record.alsoViolated': (p) => `其他被违反的性质：${p.names}`,
-  'record.sameCause': (p) => `其他运行因上述原因违反了：${p.names}；--detail 会给出它们的报告。`,
+  'record.sameCause': (p) =>
+    `${p.isOfSearch ? '其他运行' : '该运行还'}因上述原因违反了：${p.names}；--detail 会给出它们的报告。`,
   'record.causeAbove': (p) => `原因与上面的 ${p.name} 相同。`,
   'record.harm': () => '危害',
   'record.harmless': (p) =>

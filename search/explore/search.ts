@@ -65,6 +65,8 @@ export interface SavedSearch {
   readonly isSymmetric: boolean;
   /** By name of property. Older versions did not save it. */
   readonly cases?: Readonly<Record<string, number>>;
+  /** Older versions did not save it either. */
+  readonly depth?: number;
 }
 
 export interface Found {
@@ -154,7 +156,6 @@ export class Search {
     this.resume({ states, slept: [], waiting: [], transitions: 0, isByLevel: true, isSymmetric: false });
     this.isSymmetryBroken = false;
     this.done = 0;
-    this.depth = 0;
     this.begin();
   }
 
@@ -162,12 +163,13 @@ export class Search {
   save(): SavedSearch {
     const nodes = [...this.level.slice(this.place), ...this.next];
     const waiting = nodes.map(({ world: _world, ...node }) => node);
-    const { slept, transitions, isByLevel } = this;
+    const { slept, transitions, depth, isByLevel } = this;
     return {
       states: this.states.save(),
       slept,
       waiting,
       transitions,
+      depth,
       isByLevel,
       isSymmetric: this.symmetry !== null,
       cases: Object.fromEntries(checked.map(({ name }, index) => [name, this.cases[index] ?? 0])),
@@ -175,7 +177,16 @@ export class Search {
   }
 
   /** Continues where a search with the same beginning and bound was saved. */
-  resume({ states, slept, waiting, transitions, isByLevel, isSymmetric, cases }: SavedSearch): void {
+  resume({
+    states,
+    slept,
+    waiting,
+    transitions,
+    depth: reached,
+    isByLevel,
+    isSymmetric,
+    cases,
+  }: SavedSearch): void {
     if (!isSymmetric) this.symmetry = null;
     this.states = States.from(this.withCurrentHashes(states));
     this.slept = [...slept];
@@ -185,6 +196,7 @@ export class Search {
     const nodes = waiting.map((node) => ({ ...node, world: null }));
     // Only those of the deepest level are new.
     const deepest = waiting.reduce((most, { depth }) => Math.max(most, depth), 0);
+    this.depth = reached ?? Math.max(0, deepest - 1);
     this.level = isByLevel ? nodes.filter(({ depth }) => depth < deepest) : [];
     this.next = isByLevel ? nodes.filter(({ depth }) => depth === deepest) : nodes;
     this.place = 0;

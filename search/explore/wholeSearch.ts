@@ -6,7 +6,7 @@ const { count, object } = is;
 const integer = is.integer(Number.MIN_SAFE_INTEGER);
 const SEARCH = object(
   { states: object({}), transitions: count, isByLevel: is.boolean },
-  { cases: is.byKey(count) },
+  { cases: is.byKey(count), depth: count },
 );
 const sleep = is.listOf(object({ channel: integer, processes: integer }));
 const WAITING = object({ budget: count, index: count, depth: count, share: is.number(0, 1), sleep });

@@ -95,11 +95,20 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   const isCutOff = story.until !== found.scenario.until;
   const account = exploredAccount(story, searched, {
     isCutOff,
+    isInterrupted,
     isAdapted: found.kind === 'builtIn' && wordsOf(options).length > 0,
   });
   const explored = { ...searched, account };
   if (options.json === true)
-    printJson({ ...documentOf(explored), ...verdictFields(account, context), otherBuilds }, context);
+    printJson(
+      {
+        ...documentOf(explored),
+        ...verdictFields(account, context),
+        otherBuilds,
+        ...(isInterrupted && { interrupted: true }),
+      },
+      context,
+    );
   else io.stdout.write(`${exploredLines(explored, options, context).join('\n')}\n`);
   return isInterrupted && explored.found === null ? EXIT.interrupted : exitCodeOf(account);
 }

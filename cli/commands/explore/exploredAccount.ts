@@ -13,7 +13,11 @@ import { exploreMessage } from './texts.ts';
 export function exploredAccount(
   story: Scenario,
   { found, waiting, states, properties }: Omit<Explored, 'account'>,
-  { isCutOff, isAdapted }: { readonly isCutOff: boolean; readonly isAdapted: boolean },
+  {
+    isCutOff,
+    isAdapted,
+    isInterrupted,
+  }: Readonly<Record<'isCutOff' | 'isAdapted' | 'isInterrupted', boolean>>,
 ): Account {
   if (found !== null)
     return found.properties.map((property) => failureEntry({ property, event: 0, atUs: 0, message: null }));
@@ -28,7 +32,7 @@ export function exploredAccount(
     ...before,
     ...(waiting === 0
       ? []
-      : [runRemark('missed', 'complete', exploreMessage('explore.incomplete', { states }))]),
+      : [runRemark('missed', 'complete', exploreMessage('explore.incomplete', { states, isInterrupted }))]),
     // What the story has shown in its own order is no evidence for the others.
     ...(properties.some(({ exercised }) => exercised > 0)
       ? [PROPERTIES_JUDGED]

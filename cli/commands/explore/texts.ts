@@ -16,8 +16,8 @@ export const english = {
   'explore.noCase': () =>
     'no property had anything to check in any order: raise --bound, or begin earlier with --until',
   'explore.noVerdict': (p: { why: string }) => `no verdict: ${p.why}`,
-  'explore.incomplete': (p: { states: number }) =>
-    `not complete: no violation in the first ${grouped(p.states)} states, and the others are unknown (--states sets the limit)`,
+  'explore.incomplete': (p: { states: number; isInterrupted: boolean }) =>
+    `not complete: no violation in the first ${grouped(p.states)} states, and the others are unknown (${p.isInterrupted ? 'the search was interrupted' : '--states sets the limit'})`,
   'explore.found': (p: { property: string; steps: number; isShortest: boolean }) =>
     p.isShortest
       ? `"${p.property}" is violated after ${count(p.steps, 'step')} (the shortest path)`

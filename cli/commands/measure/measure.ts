@@ -26,10 +26,11 @@ import { holdingIn } from '../../../apps/diagnose/configuration/releaseNotices.t
 import { oneLine } from '../../terminal/oneLine.ts';
 import { objectionsTo } from '../../../apps/diagnose/configuration/judgeConfiguration.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
+import { INTERRUPTED } from '../../output/report/record.ts';
 import { finding } from '../../output/strict.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError, Interruption, unlessInterrupted } from '../../terminal/errors.ts';
 import { settingsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import { openOutput } from '../../files/files.ts';
@@ -74,8 +75,8 @@ export async function measure(
   );
   const write = options.out === undefined ? null : storyWriter(options.out, context.io);
   const picture = options.picture === undefined ? null : openOutput(options.picture, '--picture', context.io);
-  const measurements = await runAll(ensembles, runs, context);
-  if (measurements === null) return EXIT.interrupted;
+  const { measurements, isInterrupted } = await runAll(ensembles, runs, context);
+  const isStrict = options.strict === true && !isInterrupted;
   picture?.finish(marked(measuredPicture(measurements, context), 'markup'));
   write?.(longestOf(measurements).story);
   const tooLong = measurements.flatMap(({ change, samples }) =>
@@ -115,21 +116,22 @@ export async function measure(
     ...tooMany.map((params) => measureMessage('measure.tooManyRounds', params)),
   ].map((message) => context.text(message));
   const account = together(
-    [finding('outages', 'seen', '')],
+    [finding('outages', 'seen', ''), ...(isInterrupted ? [INTERRUPTED] : [])],
     exceeded.map((text) => finding(text, 'bad', text)),
     // The measured runs are not checked, which would take half as long again.
-    ...(options.strict === true ? measurements.flatMap(({ samples }) => samples.flatMap(accountsOf)) : []),
-    ...(options.strict === true && found?.kind === 'configuration'
+    ...(isStrict ? measurements.flatMap(({ samples }) => samples.flatMap(accountsOf)) : []),
+    ...(isStrict && found?.kind === 'configuration'
       ? ensembles.map((one) => objectionsTo(storyOf(one.base), found.configuration))
       : []),
   );
   const isOk = verdictOf(account) === 'passed';
   const { stdout, stderr } = context.io;
-  if (options.json === true) printJson(documentOf(measurements, isOk), context);
+  if (options.json === true)
+    printJson({ ...documentOf(measurements, isOk), ...(isInterrupted && { interrupted: true }) }, context);
   else stdout.write(`${measureLines(measurements, resolveScenario(storyOf(base)), context).join('\n')}\n`);
   for (const remark of [...badIn(account), ...missedIn(account)])
     stderr.write(`${remarkText(remark, context.language)}\n`);
-  return exitCodeOf(account);
+  return isInterrupted ? EXIT.interrupted : exitCodeOf(account);
 }
 
 /** The figures may be of other settings than the servers have. With `--strict` the account says so. */
@@ -162,31 +164,48 @@ function storyOfWords(
   return { kind: 'configuration', ...configurationStory(files, changes) };
 }
 
-/** @returns Null after an interruption. */
+const GOLDEN_RATIO = 1.618_033_988_749_895;
+
+/** The number of a run says where in a tick its fault comes. In this order, the runs before an interruption are spread over the whole tick. */
+const spreadOut = (runs: number): readonly number[] =>
+  Array.from({ length: runs }, (_, run) => run).sort(
+    (a, b) => ((a * GOLDEN_RATIO) % 1) - ((b * GOLDEN_RATIO) % 1),
+  );
+
+/** The ensembles take turns, so that each has the same runs after an interruption. @throws Interruption if they have none. */
 async function runAll(
   ensembles: readonly { readonly change: string | null; readonly base: MeasuredEnsemble }[],
   runs: number,
   context: Context,
-): Promise<readonly Measurement[] | null> {
-  const { io } = context;
-  const { isInterrupted, stopListening } = listenForInterrupt(io);
+): Promise<{ readonly measurements: readonly Measurement[]; readonly isInterrupted: boolean }> {
+  const { isInterrupted, stopListening } = listenForInterrupt(context.io);
   const { progress } = context;
-  const measurements: { change: string | null; samples: Sampled[] }[] = [];
-  for (const { change, base } of ensembles) {
+  const rounds: { readonly run: number; readonly samples: readonly Sampled[] }[] = [];
+  for (const run of spreadOut(runs)) {
     const samples: Sampled[] = [];
-    measurements.push({ change, samples });
-    while (samples.length < runs && !isInterrupted()) {
-      samples.push(sampleOutages(base, samples.length, runs));
-      const done = samples.length + (measurements.length - 1) * runs;
-      progress.show(
-        context.text(measureMessage('measure.progress', { done, runs: runs * ensembles.length })),
-      );
+    for (const { base } of ensembles) {
+      const sampled = isInterrupted() ? null : await unlessInterrupted(() => sampleOutages(base, run, runs));
+      if (sampled === null) break;
+      samples.push(sampled);
+      const params = {
+        done: rounds.length * ensembles.length + samples.length,
+        runs: runs * ensembles.length,
+      };
+      progress.show(context.text(measureMessage('measure.progress', params)));
       await setImmediate();
     }
+    if (samples.length < ensembles.length) break;
+    rounds.push({ run, samples });
   }
   progress.clear();
   stopListening();
-  return isInterrupted() ? null : measurements;
+  if (rounds.length === 0) throw new Interruption();
+  rounds.sort((a, b) => a.run - b.run);
+  const measurements = ensembles.map(({ change }, row) => ({
+    change,
+    samples: rounds.flatMap(({ samples }) => samples[row] ?? []),
+  }));
+  return { measurements, isInterrupted: isInterrupted() };
 }
 
 const storyOf = (base: MeasuredEnsemble): Scenario => ({

@@ -13,7 +13,7 @@ export const chinese: Translation<typeof english> = {
   'explore.noCase': () => '在所有顺序中都没有性质得到检查：请提高 --bound，或用 --until 从更早的时刻开始',
   'explore.noVerdict': (p) => `没有结论：${p.why}`,
   'explore.incomplete': (p) =>
-    `不完整：前 ${grouped(p.states)} 个状态中没有违反，其余状态未知（--states 设置上限）`,
+    `不完整：前 ${grouped(p.states)} 个状态中没有违反，其余状态未知（${p.isInterrupted ? '搜索被中断' : '--states 设置上限'}）`,
   'explore.found': (p) =>
     p.isShortest
       ? `${p.steps} 步之后违反，没有更短的路径：${p.property}`

@@ -261,7 +261,7 @@ export const toldHarm = (harm: HarmSeen): ToldHarm => ({
   title: titleOf(harm),
 });
 
-export const harmText = (harm: HarmSeen): Required<LocalText> =>
+const harmText = (harm: HarmSeen): Required<LocalText> =>
   inEachLanguage((language) => {
     const words = harmWordsIn(language);
     const lasting = harm.name === 'outage' ? harm.reason : undefined;

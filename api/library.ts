@@ -59,7 +59,7 @@ export function capsuleOf(
   return capsules.capsuleOf(migrated(checkScenario(story)), failure, options);
 }
 
-const shrinkRules: OptionRules<Omit<ShrinkOptions, 'kept' | 'find' | 'bug' | 'limits'>> = {
+const shrinkRules: OptionRules<Omit<ShrinkOptions, 'accepts' | 'kept' | 'find' | 'bug' | 'limits'>> = {
   attemptsMax: isLimit(0),
   isOver: isFunction,
   onProgress: isFunction,

@@ -16,6 +16,7 @@ import { messagesOf } from '../terminal/language/message.ts';
 import { unbroken } from '../terminal/width.ts';
 import { chinese } from './zh-CN/releaseText.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { bugModeOf } from '../../scenarios/story/resolve/bugMode.ts';
 import { allReleasesOf } from '../../scenarios/story/resolve/fixes.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { withEnsemble } from '../../scenarios/story/parts.ts';
@@ -43,6 +44,10 @@ export function testedText(story: Scenario, context: Context): string {
   const { fixes } = story.ensemble;
   return simulatedText({ ...run.ensemble, releases: allReleasesOf(run), standIns, fixes }, context.language);
 }
+
+/** @returns The same as `testedText`, but only if the story has zablab's fixes. */
+export const fixedText = (story: Scenario, context: Context): string | undefined =>
+  bugModeOf(story) === 'fixed' ? testedText(story, context) : undefined;
 
 /** @returns Parts of a heading, such as "reconfigEnabled=true". */
 export const assumedTexts = (assumed: ResolvedScenario['assumed'] = {}): readonly string[] =>

@@ -11,6 +11,7 @@ import type { Layout } from '../output/report/text.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { wrap } from '../terminal/width.ts';
+import { failingAsWritten } from './asWritten.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import { type Chosen, waysToOpen } from './overlap/inspectedRun.ts';
@@ -117,7 +118,7 @@ export function notFoundLines(
 /** @returns The violations that have not led to the harm. */
 export function besidesLines(
   setting: FuzzSetting,
-  { groups, harmed }: Summary,
+  { groups, harmed, account }: Summary,
   { columns, paint, isDetailed }: Layout,
   context: Context,
 ): readonly string[] {
@@ -126,7 +127,10 @@ export function besidesLines(
     `  ${paint.cyan(oneLine(shellWords(['zablab', 'fuzz', ...setting.drawOptions, ...words])))}`;
   const others = groups
     .map((group) => ({ ...group, runs: group.runs - Number(group.property === harmed?.failure.property) }))
-    .filter(({ runs }) => runs > 0);
+    // The story as it is written has a report of its own.
+    .filter(
+      ({ runs, property }) => runs > 0 && !failingAsWritten(account).some(({ name }) => name === property),
+    );
   const [first] = others;
   if (first === undefined) return [];
   if (harmed !== undefined && !isDetailed) return [];

@@ -126,7 +126,8 @@ export function readSearch(typed: CampaignOptions) {
       ...faultLimitsOf(typed),
       ...(isEach && { eachFault: seed }),
       ...(bug !== null && { asked: namesOfBug(bug) }),
-      ...(typed.only !== undefined && { isChosen: true }),
+      ...(given.only !== undefined && { isChosen: true }),
+      ...(given.only?.bug !== undefined && { chosenBug: given.only.bug }),
       ...(full === true && { isFull: true }),
       ...(typed.accept !== undefined && { accept: acceptedBugs(typed.accept) }),
     },
@@ -191,15 +192,16 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
 export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?: Listed): Limits {
   const {
     seed = '1',
-    only,
+    only: chosen,
     shard = WHOLE,
     for: forMs = Infinity,
     find,
     workers,
   } = valuesOf(searchOptions, typed);
+  const only = chosen?.run;
   const usual = find === undefined ? DEFAULT_RUNS : isForOverlaps ? RUNS_FOR_OVERLAPS : RUNS_TO_FIND;
   if (typed.runs === 'all' && !listed) throw new InputError(guidedMessage('each.needsStory'));
-  if (listed) numberOf('--only', typed.only, 0, listed.runs - 1);
+  if (listed) numberOf('--only', only?.toString(), 0, listed.runs - 1);
   else if (typed.runs !== undefined && only !== undefined) throw conflict('--runs', '--only');
   const all = listed
     ? Math.max(listed.runs, shard.count)

@@ -86,6 +86,7 @@ export const english = {
   'guided.recovery': (p: { recovered: number; checked: number }) =>
     `${grouped(p.recovered)} of ${counted(p.checked, 'checked run')} recovered; --detail says more`,
   'guided.asked': () => 'other bug',
+  'guided.asWritten': () => 'Your story fails as it is written',
   'guided.others': (p: { properties: number }) =>
     `${counted(p.properties, 'property was', 'properties were')} violated, and no known bug of the release excuses that. No harm that is sought followed. To repeat the first such run:`,
   'guided.other': (p: { property: string; runs: number; first: number }) =>

@@ -16,6 +16,7 @@ import {
 } from '../arguments/sharedOptions.ts';
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import { integer, milliseconds, oneOf } from '../arguments/values.ts';
+import { acceptedBugs } from './acceptOption.ts';
 import { shardOf } from './shard.ts';
 import { InputError } from '../terminal/errors.ts';
 
@@ -25,6 +26,12 @@ const SEED_CHARACTERS_MAX = 53;
 
 const OF_EXEC = { needs: 'exec', determines: 'search' } as const;
 const NOT_OF_EXEC = { inputs: ['model', 'clients', 'story', 'program'] } as const;
+
+/** A run of a search of each single fault has many faults, and may meet several known bugs. */
+function chosenRun(word: string, option: string): { readonly run: number; readonly bug: string | undefined } {
+  const [, run = word, name] = /^(\d+):(.+)$/.exec(word) ?? [];
+  return { run: integer(0, RUNS_MAX)(run, option), bug: name && acceptedBugs([name], option)[0] };
+}
 
 /** Printed commands have them in this order. */
 export const searchOptions = {
@@ -97,9 +104,9 @@ export const searchOptions = {
     excludes: ['only'],
     determines: 'search',
   }),
-  only: valued('K', '17', 'repeat only run number K of the search', {
+  only: valued('K', '17', 'repeat only run number K of the search; K:BUG shows that known bug in it', {
     ...NOT_OF_EXEC,
-    read: integer(0, RUNS_MAX),
+    read: chosenRun,
     excludes: ['shard'],
     determines: 'search',
   }),

@@ -9,10 +9,11 @@ import {
   judged,
 } from '../output/report/record.ts';
 import { judgedTexts, limitTexts } from '../output/report/judgedRuns.ts';
-import { withFuzzCommands } from '../output/report/knownBugs.ts';
+import { onlyWord, withFuzzCommands } from '../output/report/knownBugs.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldSummary } from '../output/verdicts.ts';
 import type { Context } from '../terminal/context.ts';
+import { asWrittenFailures } from './asWritten.ts';
 import { placeIn } from './failureRecord.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { eachFaultTexts } from './findOutput.ts';
@@ -21,7 +22,7 @@ import type { Searched } from './runSearch.ts';
 import { stoppedTexts } from './fuzzOutput.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { programStory } from '../live/programs/programStory.ts';
-import { testedText } from '../output/releaseText.ts';
+import { fixedText, testedText } from '../output/releaseText.ts';
 import { withEnsemble } from '../../scenarios/story/parts.ts';
 
 export function searchRecord(
@@ -33,21 +34,29 @@ export function searchRecord(
   const { runs, slowestMs } = summary;
   const account = withFuzzCommands(together(evidence.account, setting.objections ?? []), setting.drawOptions);
   const unfinished = summary.unrecoverable.reduce((sum, one) => sum + one.runs, summary.cutShort);
+  const story = setting.story ?? storyOfModel(setting);
   const parts = [
     ...(setting.listed ? eachFaultTexts(setting, summary, context) : [evidence.summary]),
     ...(summary.worstFaults ?? []).flatMap(({ text, command }) => [text, command ?? []].flat().join(' ')),
-    testedText(setting.story ?? storyOfModel(setting), context),
+    testedText(story, context),
     heldSummary(verdictsOf(summary), context),
     ...judgedTexts(account, context, about.shown),
     ...(unfinished === 0 ? [] : [context.text(recordMessage('record.notRecovered', { runs: unfinished }))]),
     ...stoppedTexts(summary, context),
   ];
   const [first] = reports;
-  const which = first === undefined ? rangeOf(setting, runs) : ['--only', String(first.group.first.index)];
+  const which =
+    first === undefined
+      ? rangeOf(setting, runs)
+      : ['--only', onlyWord(first.group.first.index, setting.options.chosenBug)];
   const command = ['fuzz', ...setting.drawOptions, ...which];
   const own = { account, summary: parts.join(' · '), endedAtUs: slowestMs * 1_000, command };
   const details = [evidence.details, ...limitTexts(account, context)].join('\n');
-  return judged(about, { ...rest, ...evidence, ...own, details }, context);
+  const ofStory = summary.isInterrupted
+    ? []
+    : asWrittenFailures(setting, account, evidence.failures, context);
+  const [failures, withFixes] = [[...evidence.failures, ...ofStory], fixedText(story, context)];
+  return judged(about, { ...rest, ...evidence, ...own, details, failures, withFixes }, context);
 }
 
 const storyOfModel = ({ release, bugs, variants }: FuzzSetting): Scenario =>

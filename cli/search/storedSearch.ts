@@ -1,6 +1,6 @@
 /** A search in a file of results goes on with its release and its bugs. They become options, so that each printed command has them. */
 import { normalize } from 'node:path';
-import { bugNamed, DEFAULT_RELEASE } from '../../model/index.ts';
+import { bugModes, bugNamed, DEFAULT_RELEASE } from '../../model/index.ts';
 import {
   asEarlierBuiltIn,
   earlierReleaseAndBugs,
@@ -11,6 +11,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { storyNamed } from '../../scenarios/story/builtIn/stories.ts';
 import { withEnsemble } from '../../scenarios/story/parts.ts';
 import { DEFAULT_BUGS } from '../../scenarios/story/resolve/bugMode.ts';
+import type { Simulated } from '../../scenarios/text/simulated.ts';
 import {
   type ReleaseAndBugs,
   releaseAndBugsOf,
@@ -115,6 +116,22 @@ function missingIn(line: CampaignLine, link: string | null): Partial<ReleaseAndB
 /** @param link - Of one of its failures. @returns The campaign, with the options that repeat it in this build. */
 export const withRepeatingOptions = (line: CampaignLine, link: string | null): CampaignLine =>
   line.build === BUILD ? line : { ...line, options: [...line.options, ...wordsOf(missingIn(line, link))] };
+
+/** @param line - With its repeating options. @returns What it has simulated. `unless`: the file whose own release and bugs it does not record. */
+export function simulatedBy(line: CampaignLine): Simulated & { readonly unless: string | null } {
+  const { options: words } = line;
+  const said = {
+    release: line.release ?? releaseIn(words),
+    bugs: line.bugs ?? bugModes.find((mode) => mode === valueIn(words, '--bugs')),
+  };
+  const usual = storedOptions(line, 'story');
+  return {
+    releases: [said.release ?? usual.release ?? DEFAULT_RELEASE],
+    bugs: said.bugs ?? usual.bugs ?? DEFAULT_BUGS,
+    variants: bugNamed(valueIn(words, '--bug') ?? '')?.variants ?? [],
+    unless: said.release === undefined || said.bugs === undefined ? fileIn(words) : null,
+  };
+}
 
 /** @returns A command that a campaign has stored, with the release and the bugs of the campaign's options. */
 export function withOptionsOf(words: readonly string[], command: string): string {

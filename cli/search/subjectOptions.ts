@@ -17,7 +17,7 @@ interface CodeOptions extends Pick<StoryOptions, 'find' | 'isFull'> {
 }
 
 export type SubjectOptions = Pick<StoryOptions, 'accept' | 'verbs' | 'maxFaults'> &
-  Pick<Question, 'asked' | 'isChosen'> &
+  Pick<Question, 'asked' | 'isChosen' | 'chosenBug'> &
   (
     | (ProfileOptions & Pick<Question, 'endsAtBug'>)
     | (ClientsOptions & { readonly profile: 'clients' })

@@ -4,7 +4,7 @@ import type { Property } from '../../sim/index.ts';
 import { knownBugEntry } from '../../scenarios/run/account/knownBugRuns.ts';
 import { ASSERTION, isOwn, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
-import { harmAfter } from '../guided/harmAfter.ts';
+import { harmOfBug } from '../guided/harmAfter.ts';
 import { causeWith } from '../subjects/causeOfFailure.ts';
 import { judgeAlone, type JudgedAlone } from './judgeAlone.ts';
 
@@ -18,6 +18,6 @@ export function withoutKnownBug(judged: JudgedAlone, claims: readonly Property<Z
   // No run goes on after an assertion of the model.
   const whole =
     failure.property === ASSERTION ? cause.replay : judgeAlone(story, claims, [...propertyNames, LEADERLESS]);
-  const seen = { bug: cause.bug, harm: harmAfter(story, failure), properties: [failure.property] };
+  const seen = { bug: cause.bug, harm: harmOfBug(story, failure, cause.bug), properties: [failure.property] };
   return { ...whole, account: [...whole.account, knownBugEntry(seen)] };
 }

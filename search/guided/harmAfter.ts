@@ -5,11 +5,12 @@ import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type HarmName, propertyOfHarm, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import { playStory } from '../../scenarios/run/play.ts';
-import { breaksOf } from '../../scenarios/run/symptoms.ts';
+import { breaksAny, breaksOf } from '../../scenarios/run/symptoms.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
+import { withFixed } from '../subjects/accepting.ts';
 import { HARMS } from './branch.ts';
 import { harmsAfter, tidied } from './shrinkToHarm.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
@@ -20,19 +21,34 @@ const EVENTS_OF_OWN_STEPS = 1_500;
 const EVENTS_OF_PURSUIT = 40_000;
 const SHRINK_ATTEMPTS = 200;
 
-/** @returns The gravest harm that the story does with its own steps. */
-export function harmAfter(story: Scenario, { property, event }: Failure): HarmName | null {
-  if (property === LEADERLESS) return 'outage';
+/** @returns The harms that the story does with its own steps, the gravest first. */
+function harmsOfOwnSteps(story: Scenario, { property, event }: Failure): readonly HarmName[] {
+  if (property === LEADERLESS) return ['outage'];
   const { run } = playStory(resolveScenario(story), {
     property: propertyOfHarm('split-brain'),
     parts: checkingOnly(HARMS),
     eventsMax: event + EVENTS_OF_OWN_STEPS,
   });
-  return harmsIn(run)[0]?.name ?? null;
+  return harmsIn(run).map(({ name }) => name);
 }
 
 /** Only a bug that breaks a step of the safety argument is worth more faults. */
 const endangersData = (bug: string): boolean => safetySteps.some((step) => breaksOf(bug).includes(step));
+
+/** The fix of any bug may prevent a harm by chance. So a bug must also break a rule that stands against that harm. */
+const canDo = (bug: string, harm: HarmName): boolean =>
+  breaksAny(bug, [ruleAgainst[harm]]) || (harm !== 'outage' && endangersData(bug));
+
+/**
+ * @param bug - It is behind the failure. The rest of the run may meet other bugs.
+ * @returns The gravest harm that this bug does with the story's own steps.
+ */
+export function harmOfBug(story: Scenario, failure: Failure, bug: string): HarmName | null {
+  if (failure.property === LEADERLESS) return 'outage';
+  const harms = harmsOfOwnSteps(story, failure).filter((harm) => canDo(bug, harm));
+  const remaining = harms.length === 0 ? [] : harmsOfOwnSteps(withFixed(story, [bug]), failure);
+  return harms.find((harm) => !remaining.includes(harm)) ?? null;
+}
 
 /**
  * @param bug - It is behind the failure.
@@ -48,8 +64,8 @@ export function continuedToHarm(
   const { story, kept } = failed;
   const { property } = failure;
   const isAsked = (harm: HarmName): boolean => !expected.includes(ruleAgainst[harm]);
-  const own = harmAfter(story, failure);
-  if (own !== null && isAsked(own)) return { ...failed, cause: { harm: own, before: story } };
+  const [own] = harmsOfOwnSteps(story, failure);
+  if (own !== undefined && isAsked(own)) return { ...failed, cause: { harm: own, before: story } };
   const harms = harmsAfter(property).filter(isAsked);
   if (harms.length === 0 || !endangersData(bug)) return null;
   // The other added faults and requests would use up the events, and mostly repair the damage.

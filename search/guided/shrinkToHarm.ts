@@ -42,7 +42,7 @@ export function shrinkToHarm(
     return short;
   };
   const tidy = (short: Shrunk): Scenario => (kept === 0 ? short.story : tidied(short, property));
-  if (find === undefined) return shrink(story, []);
+  if (find === undefined) return shrink(story, options.harms ?? []);
   // An assertion ends the run, and the invariant of a user says itself what is harmed.
   if (claimNamed(property) === undefined) {
     const short = shrink(story, []);

@@ -5,6 +5,10 @@
 import type { EnsembleConfig } from '../../model/index.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
 import { type Played, playStory } from '../../scenarios/run/play.ts';
+import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
+import type { Failure } from '../../scenarios/run/failure.ts';
+import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { type Drawn, mapped, numberIn, type Outcome, type Subject, type Watching } from '../subject.ts';
 import { type OverlapFacts, type OverlapKind, overlapKinds, sightingKinds } from './facts.ts';
@@ -41,6 +45,8 @@ export interface Inspected {
   readonly isSplit: boolean | null;
   readonly watched: readonly Watched[];
   readonly variation: PlayedVariation | null;
+  /** The run or the variation that a violation has ended, played on to its end or to a split brain. */
+  readonly rest: Played | null;
 }
 
 export interface OverlapSubject extends Subject {
@@ -90,7 +96,24 @@ function inspect(subject: Subject, drawn: Drawn, options: OverlapOptions): Inspe
     const isWhole = outcome.failure === null && !outcome.isCutShort;
     const candidates = watched.filter(({ isBranch }) => !isBranch || isVaried(drawn));
     const variation = isWhole ? playVariation(candidates, outcome, options) : null;
-    return { outcome, watched, isSplit: splits, variation };
+    // A branch goes on after a violation, and the run of a program cannot.
+    const isEnded = outcome.guided === undefined && outcome.requests === 0 && outcome.harm === undefined;
+    const rest = variation?.failure
+      ? restOf(variation.story, outcome, variation.untilUs)
+      : isEnded && outcome.failure !== null
+        ? restOf(drawn.story, outcome)
+        : null;
+    return { outcome, watched, isSplit: splits, variation, rest };
+  });
+}
+
+function restOf(story: Scenario, { events }: Outcome, untilUs = Infinity): Played {
+  const property = propertyOfHarm('split-brain');
+  return playStory(resolveScenario(story), {
+    property,
+    parts: checkingOnly(property),
+    eventsMax: 10_000 + EVENTS_FACTOR * events,
+    isOver: ({ world }) => world.nowUs >= untilUs,
   });
 }
 
@@ -130,20 +153,27 @@ function playVariation(
   return { ...variation, ...played, of: drawn, leaders: leadersIn(played.run), sightings };
 }
 
+/** An assertion of the model ends any run. */
+const splitIn = (rest: Played | null): Failure | null =>
+  rest?.failure?.property === propertyOfHarm('split-brain') ? rest.failure : null;
+
 function outcomeOf(inspected: Inspected, { isHarmSought = false }: OverlapOptions): Outcome {
   const { outcome, variation } = inspected;
   const overlap = factsOf(inspected);
-  if (variation === null) return { ...outcome, overlap };
+  const laterHarm = isHarmSought && splitIn(inspected.rest) !== null && ({ harm: 'split-brain' } as const);
+  if (variation === null) return { ...outcome, ...laterHarm, overlap };
   const { failure, story, run, of } = variation;
   const checked = { ...outcome, overlap, verdicts: withCases(outcome.verdicts, run.verdicts()) };
   if (failure === null) return checked;
   const harm = isHarmSought && isSplit(run) && ({ harm: 'split-brain' } as const);
-  return { ...checked, ...harm, failure, failed: { ...of, story }, convergence: null };
+  return { ...checked, ...harm, ...laterHarm, failure, failed: { ...of, story }, convergence: null };
 }
 
-function splitBrainIn({ outcome, isSplit: splits, variation }: Inspected): OverlapFacts['splitBrain'] {
+function splitBrainIn({ outcome, isSplit: splits, variation, rest }: Inspected): OverlapFacts['splitBrain'] {
   if (outcome.harm === 'split-brain' || splits === true || (variation !== null && isSplit(variation.run)))
     return 'seen';
+  if (splitIn(rest) !== null) return 'seen';
+  if (rest !== null) return splits === null || rest.isCutShort || rest.failure !== null ? 'unknown' : 'none';
   // A branch goes on after a violation.
   const parts = [outcome.guided === undefined ? outcome : null, variation];
   const isWhole = parts.every((part) => part === null || (part.failure === null && !part.isCutShort));

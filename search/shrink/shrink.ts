@@ -6,6 +6,7 @@ import type { ZabProcess } from '../../model/index.ts';
 import { AssertionError, type Property } from '../../sim/index.ts';
 import { castOf, resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { needsBug } from '../../scenarios/run/knownBug.ts';
 import { playStory } from '../../scenarios/run/play.ts';
@@ -54,6 +55,8 @@ export interface ShrinkOptions {
   readonly find?: HarmName | 'any';
   /** The violation must also keep needing this bug. In an old release, each candidate that fails takes two more runs. */
   readonly bug?: string;
+  /** Whether a shorter story that fails in the same way will do. */
+  readonly accepts?: (run: RunDescription, failure: Failure) => boolean;
 }
 
 interface Options extends ShrinkOptions {
@@ -89,7 +92,7 @@ const ATTEMPTS_MAX = 5_000;
  * @returns Null where the story does not break the property.
  */
 export function shrinkStory(story: Scenario, property: string, options: Options = {}): Shrunk | null {
-  const { harms = [], bug } = options;
+  const { harms = [], bug, accepts = () => true } = options;
   const parts = checkingOnly(property, options.properties);
   // With harms, the run continues after the violation.
   const observe = (best: Scenario): ObservedRun =>
@@ -97,7 +100,8 @@ export function shrinkStory(story: Scenario, property: string, options: Options 
   const attempts = shrinking(story, property, observe, options);
   let next = attempts.next();
   let reason: string | undefined;
-  while (next.done !== true) {
+  // The first attempt is the story itself.
+  for (let isFirst = true; next.done !== true; isFirst = false) {
     const { run, eventsMax }: Attempt = next.value;
     const { failure, run: played } = playStory(
       { run },
@@ -107,7 +111,8 @@ export function shrinkStory(story: Scenario, property: string, options: Options 
       failure !== null && bug !== undefined && !needsBug(bug, run, { names: [property], atUs: failure.atUs });
     const own = failure?.property === STOPPED ? reasonOfStop(next.value.story, played, failure) : undefined;
     reason ??= own;
-    next = attempts.next(isOtherBug || own !== reason ? null : failure);
+    const isRefused = failure !== null && !isFirst && !accepts(run, failure);
+    next = attempts.next(isOtherBug || isRefused || own !== reason ? null : failure);
   }
   const shrunk = next.value;
   if (shrunk === null) return null;

@@ -10,9 +10,10 @@ import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { needsBug } from '../../scenarios/run/knownBug.ts';
 import { others } from '../../scenarios/story/resolve/fixes.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
-import { harmAfter } from '../guided/harmAfter.ts';
+import { harmOfBug } from '../guided/harmAfter.ts';
 import { type Drawn, type Outcome, STUCK, type Subject } from '../subject.ts';
 import { accepting, replayOf, UNDECIDED, withFixed, withGrace } from './accepting.ts';
+import { shrunkAsJudged } from './asJudged.ts';
 import { type Cause, causeOf, type Ending, type Failing } from './causeOfFailure.ts';
 
 /** What a search asks about. Plain data. */
@@ -30,6 +31,8 @@ export interface Question {
   readonly endsAtBug?: boolean | undefined;
   /** The user has named the run. Like a written story, it fails whichever bug is behind it. */
   readonly isChosen?: boolean | undefined;
+  /** Of the known bugs that the chosen run meets, it fails with this one. By default it fails with the first. */
+  readonly chosenBug?: string | undefined;
   readonly accept?: readonly string[] | undefined;
 }
 
@@ -57,12 +60,12 @@ export async function answered(
   for (const other of otherFailures) {
     if (whole.failure !== null) break;
     const next = await answerTo(subject, question, drawn, { ...played, ...other });
-    // A run counts once for each bug. Its command shows only its first failure.
+    // A run counts once for each bug.
     const more = next.account.filter(({ name }) => !whole.account.some((entry) => entry.name === name));
-    const unshown = more.map((entry) =>
-      entry.known ? { ...entry, known: { ...entry.known, run: null } } : entry,
+    const later = more.map((entry) =>
+      entry.known ? { ...entry, known: { ...entry.known, isLater: true } } : entry,
     );
-    whole = { ...next, account: [...whole.account, ...unshown] };
+    whole = { ...next, account: [...whole.account, ...later] };
   }
   return whole;
 }
@@ -73,7 +76,7 @@ async function answerTo(
   drawn: Drawn,
   played: Outcome,
 ): Promise<Outcome> {
-  const { failure, failed = drawn, harm } = played;
+  const { failure, failed = drawn } = played;
   const { failure: symptom } = endingOf(played);
   if (symptom === null || isAsked(question, played, drawn)) return played;
   const cause = await causeIn(subject, played, withGrace(failed, played), {
@@ -87,9 +90,13 @@ async function answerTo(
   const { bug, replay } = cause;
   const later = failure && (await askedLater(subject, question, played, failed, bug));
   if (later) return later;
-  if (question.isChosen === true) return { ...played, failed: { ...failed, cause: { bug } } };
-  const worst = failure && (harm ?? (await harmOfRun(subject, failed, failure)));
-  const entry = knownBugEntry({ bug, harm: worst, properties: failure ? [failure.property] : [] });
+  const judgement = { bug, harm: failure && (await harmOfRun(subject, failed, failure, bug)) };
+  const entry = knownBugEntry({ ...judgement, properties: failure ? [failure.property] : [] });
+  // A run that does not recover has no report, so its row names the bug.
+  if (question.isChosen === true && bug === (question.chosenBug ?? bug))
+    return failure === null
+      ? { ...played, account: [...played.account, entry] }
+      : { ...played, failed: { ...failed, judgement } };
   // The steps that the failure has kept from happening have happened in the replay.
   const rest = replay.outcome.account.filter((one) => !isOwnClaim(one) && one.runs === undefined);
   return { ...withoutFailure(played), account: together(passedPart(played), rest, [entry]) };
@@ -190,13 +197,18 @@ async function askedLater(
   return harmful && { ...played, failed: harmful };
 }
 
-/** @returns The gravest harm that the run does if it goes on. */
-async function harmOfRun(subject: Subject, failed: Drawn, failure: Failure): Promise<HarmName | null> {
+/** @returns The gravest harm that the bug does if the run goes on. */
+async function harmOfRun(
+  subject: Subject,
+  failed: Drawn,
+  failure: Failure,
+  bug: string,
+): Promise<HarmName | null> {
   if (failure.property === STUCK) return null;
   // The story of a program is the recording of what it has sent.
   const isOfProgram = failed.program !== undefined || subject.spanFrom === undefined;
   const story = isOfProgram ? (await subject.exhibit(failed, failure.property))?.story : failed.story;
-  return story === undefined ? null : harmAfter(story, failure);
+  return story === undefined ? null : harmOfBug(story, failure, bug);
 }
 
 /** A shorter story may violate the same property through another bug of the release. */
@@ -204,7 +216,8 @@ export async function shrunkToCause(
   subject: Subject,
   ...[drawn, property, options]: Parameters<Subject['shrink']>
 ): Promise<Awaited<ReturnType<Subject['shrink']>>> {
-  const { cause } = drawn;
+  const { cause, judgement } = drawn;
+  if (judgement !== undefined) return await shrunkAsJudged(subject, judgement, drawn, property, options);
   if (typeof cause === 'object' && 'harm' in cause) {
     // The way to a harm from the shortest violation usually needs fewer faults.
     const short = await subject.shrink({ ...drawn, story: cause.before }, property, options);

@@ -84,7 +84,7 @@ describe('a search without a file', () => {
 
   it('fails in a run that the user has chosen', async () => {
     const { failure, failed } = await answer(shipped(LOSING), { isChosen: true });
-    expect([failure === null, failed?.cause]).toEqual([false, { bug: LOSING }]);
+    expect([failure === null, failed?.judgement]).toEqual([false, { bug: LOSING, harm: 'lost-write' }]);
   });
 });
 

@@ -4,6 +4,7 @@ import { resolveScenario } from '../../../api/runs.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
 import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
+import { fixedText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { commandOnFile, oneLine } from '../../terminal/oneLine.ts';
 import { clipped } from '../../terminal/width.ts';
@@ -111,6 +112,7 @@ export function execRecord(
       summary: [summaryOf(report, context), ...limitTexts(setting, context)].join(' · '),
       details: [summaryOf(report, context), ...knownLines(setting, report, context)].join('\n'),
       command: ['fuzz', ...setting.words],
+      withFixes: fixedText(setting.story, context),
     },
     context,
   );

@@ -18,19 +18,20 @@ import { fullName } from '../../output/propertyText.ts';
 import { placedText, placeOf, problemsOf } from '../../output/report/problems.ts';
 import { markedText } from '../../output/report/causes.ts';
 import { headlinesOf } from '../../output/report/inquiry.ts';
-import { knownBugRows } from '../../output/report/knownBugs.ts';
+import { knownBugNotes, knownBugRows } from '../../output/report/knownBugs.ts';
 import type { FailureRecord, Judged } from '../../output/report/record.ts';
 import { factBlocks } from '../../output/report/text.ts';
 import { heldSummary, resultText } from '../../output/verdicts.ts';
 import { verdictsOf } from '../../search/summary.ts';
-import { repeatOf } from './resultsRecord.ts';
+import { repeatOf, simulatedTexts, sizeOf } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
 
 export function campaignReport(results: MergedResults, context: Context, checked: Judged): string {
-  const { runs, events, campaigns, found, violated, saturation, seenOnce, speed } = results;
+  const { runs, campaigns, found, violated, saturation, seenOnce, speed } = results;
   const text = (id: TextId): string => context.text(reportMessage(id));
   const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
   const paragraph = (words: string): string => element('p', {}, escapeMarkup(words));
+  const hasKnownBugs = sizeOf(results).knownBugs > 0;
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
   const verdicts = verdictsOf({ ...results, groups: violated });
   // The failures of single runs have sections of their own.
@@ -46,18 +47,23 @@ export function campaignReport(results: MergedResults, context: Context, checked
         `${element('code', {}, escapeMarkup(shellWords(['zablab', 'fuzz', ...options])))} · ${escapeMarkup(zablab)}`,
       ),
     ),
-    paragraph(context.text(reportMessage('report.size', { runs, events, found: violated.length }))),
+    paragraph(context.text(reportMessage('report.size', sizeOf(results)))),
+    ...simulatedTexts(results, context).map(paragraph),
     ...results.fruitless.map((one) => paragraphPart(fruitlessItems(one, context))),
     ...doubts.map((doubt) => element('p', {}, element('strong', {}, escapeMarkup(doubt)))),
     heading('report.found'),
     ...(violated.length === 0
-      ? [paragraph(text(runs === 0 ? 'report.noRuns' : 'report.nothing'))]
+      ? [
+          paragraph(
+            text(runs === 0 ? 'report.noRuns' : hasKnownBugs ? 'report.nothingNew' : 'report.nothing'),
+          ),
+        ]
       : found.map((one, at) => foundPart(one, checked.failures[at], context))),
     ...(found.some(({ failure }) => failure?.link?.startsWith(LOCAL_PAGE) === true)
       ? [paragraph(text('report.needsPage'))]
       : []),
     ...knownPart(results, context),
-    ...knownBugsPart(results, context),
+    ...knownBugsPart(checked, context),
     ...results.overlaps.flatMap((one) =>
       overlapItems(one.tally, one, one.options, context).map(paragraphPart),
     ),
@@ -120,6 +126,7 @@ type TextId =
   | 'report.found'
   | 'report.properties'
   | 'report.nothing'
+  | 'report.nothingNew'
   | 'report.needsPage'
   | 'report.noRuns'
   | 'report.saturation'
@@ -136,11 +143,12 @@ function knownPart(results: MergedResults, context: Context): readonly string[] 
   ];
 }
 
-function knownBugsPart({ account }: MergedResults, context: Context): readonly string[] {
+function knownBugsPart({ account }: Judged, context: Context): readonly string[] {
   const rows = knownBugRows(account, context).map((cells, at) =>
     element('tr', {}, cells.map((cell) => element(at === 0 ? 'th' : 'td', {}, escapeMarkup(cell))).join('')),
   );
-  return rows.length === 0 ? [] : [element('table', {}, rows.join(''))];
+  const notes = knownBugNotes(account, context).map((note) => element('p', {}, escapeMarkup(note)));
+  return rows.length === 0 ? [] : [element('table', {}, rows.join('')), ...notes];
 }
 
 function paragraphPart({ heading, items }: Paragraph): string {

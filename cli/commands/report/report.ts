@@ -20,7 +20,7 @@ import { campaignReport } from './campaignReport.ts';
 import { reportCommand } from './declaration.ts';
 import { knownLines } from './knownFailures.ts';
 import { type MergedResults, ResultsMerger } from './mergedResults.ts';
-import { buildsOf, resultsRecord } from './resultsRecord.ts';
+import { buildsOf, resultsRecord, simulatedTexts, sizeOf } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
 import { byCounter } from '../../../search/tally.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
@@ -49,15 +49,14 @@ export async function report(
   const page = marked(campaignReport(results, context, checked) + REPORT_MARK, 'markup');
   const named = file?.finish(page) === true ? (out ?? DEFAULT_OUT) : null;
   const path = file === null ? keepOutput(DEFAULT_OUT, page, io) : named;
-  const { runs, violated, coverage, damaged } = results;
+  const { runs, coverage, damaged } = results;
   const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
   const { stdout } = forLines(context, options).io;
   const known = knownLines(results, context);
   const bugs = knownBugLines(checked.account, context);
   const lines = [
-    oneLine(
-      context.text(reportMessage('report.written', { runs, found: violated.length, path, isComplete })),
-    ),
+    oneLine(context.text(reportMessage('report.written', { ...sizeOf(results), path, isComplete }))),
+    ...simulatedTexts(results, context).map(oneLine),
     ...limitTexts(results.account, context),
     ...problemsOf(checked, context).flatMap((one) =>
       one.level === 'warning' ? [oneLine(placedText(checked, one))] : [],

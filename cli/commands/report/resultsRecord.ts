@@ -1,5 +1,7 @@
 /** The record of the results of campaigns. */
 import { badIn, type Remark } from '../../../scenarios/run/account/account.ts';
+import { knownBugsIn } from '../../../scenarios/run/account/knownBugRuns.ts';
+import { simulatedText } from '../../../scenarios/text/simulated.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, type Judged, judged, runRemark } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';
@@ -9,13 +11,31 @@ import type { Context } from '../../terminal/context.ts';
 import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
 import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
-import { fileIn, withOptionsOf } from '../../search/storedSearch.ts';
+import { fileIn, simulatedBy, withOptionsOf } from '../../search/storedSearch.ts';
 import { reportMessage } from './texts.ts';
 import { limitTexts } from '../../output/report/judgedRuns.ts';
 
+/** For the first line of each format. */
+export const sizeOf = ({ runs, events, violated, account }: MergedResults) => ({
+  runs,
+  events,
+  found: violated.length,
+  knownBugs: knownBugsIn(account).length,
+  hasFailed: badIn(account).length > 0,
+});
+
+/** @returns The releases of the searches: "ZooKeeper 3.9.5 with zablab's fixes". */
+export function simulatedTexts({ campaigns }: MergedResults, context: Context): readonly string[] {
+  const texts = campaigns.map(simulatedBy).map(({ unless: file, ...simulated }) => {
+    const text = simulatedText(simulated, context.language);
+    return file === null ? text : context.text(reportMessage('report.unless', { text, file }));
+  });
+  return [...new Set(texts)];
+}
+
 /** @param files - As typed. */
 export function resultsRecord(files: readonly string[], results: MergedResults, context: Context): Judged {
-  const { runs, events, found, damaged, campaigns } = results;
+  const { runs, found, damaged, campaigns } = results;
   const [build = null, ...others] = buildsOf(results);
   const warnings = [
     ...(runs > 0 && others.length === 0 && build !== BUILD
@@ -26,8 +46,10 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
   ];
   const [file = null, ...otherFiles] = new Set(campaigns.map(({ options }) => fileIn(options)));
   const folder = otherFiles.length === 0 ? file : null;
-  const size = context.text(reportMessage('report.size', { runs, events, found: results.violated.length }));
-  const summary = [size, ...limitTexts(results.account, context)].join(' · ');
+  const size = context.text(reportMessage('report.size', sizeOf(results)));
+  const summary = [size, ...simulatedTexts(results, context), ...limitTexts(results.account, context)].join(
+    ' · ',
+  );
   return judged(
     { subject: 'search', shown: folder ?? context.text(recordMessage('record.search')), folder },
     {

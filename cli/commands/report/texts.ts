@@ -6,11 +6,25 @@ import { chinese } from './zh-CN/texts.ts';
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
+export interface Violations {
+  readonly found: number;
+  readonly knownBugs: number;
+  readonly hasFailed: boolean;
+}
+
+function violations({ found, knownBugs, hasFailed }: Violations): string {
+  const violated = count(found, 'violated property', 'violated properties');
+  if (knownBugs === 0) return violated;
+  const known = `${count(knownBugs, 'known bug')} of the release occurred`;
+  if (found > 0) return `${violated}; ${known}`;
+  return hasFailed ? known : `no new failure; ${known}`;
+}
+
 export const english = {
-  'report.written': (p: { runs: number; found: number; path: string | null; isComplete: boolean }) =>
+  'report.written': (p: Violations & { runs: number; path: string | null; isComplete: boolean }) =>
     (p.runs === 0
       ? 'no runs, so nothing was checked'
-      : `${p.isComplete ? '' : 'incomplete: '}${runs(p.runs)}, ${count(p.found, 'violated property', 'violated properties')}`) +
+      : `${p.isComplete ? '' : 'incomplete: '}${runs(p.runs)}, ${violations(p)}`) +
     (p.path === null ? '' : `: ${p.path}`),
   'report.incomplete': (p: Coverage & { command: string }) =>
     `${p.planned === null ? 'Runs' : `${grouped(p.missing)} of ${runs(p.planned)}`} of "${p.command}" are missing${
@@ -32,10 +46,12 @@ export const english = {
     `${p.file}:${p.line}: ${p.text} · ${runs(p.runs)}`,
   'report.noRuns': () => 'There are no runs, so nothing was checked.',
   'report.title': () => 'Random runs of ZooKeeper',
-  'report.size': (p: { runs: number; events: number; found: number }) =>
-    `${runs(p.runs)}, ${grouped(p.events)} events, ${count(p.found, 'violated property', 'violated properties')}`,
+  'report.size': (p: Violations & { runs: number; events: number }) =>
+    `${runs(p.runs)}, ${grouped(p.events)} events, ${violations(p)}`,
   'report.found': () => 'Violated properties',
   'report.nothing': () => 'No property was violated.',
+  'report.nothingNew': () => 'No new failure: a known bug explains each violation.',
+  'report.unless': (p: { text: string; file: string }) => `${p.text}, unless ${p.file} said otherwise`,
   'report.needsPage': () => 'These links open while "zablab view" runs on this machine.',
   'report.failure': (p: { name: string; times: string; isOfProgram: boolean }) =>
     `${p.name}: ${p.isOfProgram ? 'failed' : 'violated'} ${p.times}`,

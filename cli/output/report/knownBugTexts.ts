@@ -19,9 +19,11 @@ export const english = {
   'known.runs': () => 'runs',
   'known.worst': () => 'worst harm seen',
   'known.command': () => 'to see it',
-  'known.harm': (p: { harm: HarmName | null }) => (p.harm === null ? 'none' : harms[p.harm]),
-  'known.brief': (p: { all: readonly KnownBugRuns[] }) =>
-    `known bugs, which do not fail this search: ${p.all.map(({ bug, runs, harm }) => `${bug} in ${runsText(runs)}${harm === null ? '' : ` (${harms[harm]})`}`).join(', ')}`,
+  'known.harm': (p: { harm: HarmName | null }) => (p.harm === null ? 'none yet' : harms[p.harm]),
+  'known.notPursued': () =>
+    'none yet: not soon after the violation; it may follow later, or with more faults',
+  'known.brief': (p: { all: readonly KnownBugRuns[]; hasFailed: boolean }) =>
+    `known bugs${p.hasFailed ? '' : ', which do not fail this search'}: ${p.all.map(({ bug, runs, harm }) => `${bug} in ${runsText(runs)}${harm === null ? '' : ` (${harms[harm]})`}`).join(', ')}`,
   'known.passed': (p: { runs: number; bugs: number; isOfModel: boolean }) =>
     `${p.isOfModel ? 'No new failure' : 'Nothing that this search asks about failed'} in ${runsText(p.runs)}; ${count(p.bugs, 'known bug')} of the release occurred.`,
   'known.nothingNew': (p: { runs: number }) =>

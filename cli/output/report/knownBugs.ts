@@ -1,5 +1,5 @@
 /** The known bugs that a search has met, and that have not failed it. */
-import type { Account } from '../../../scenarios/run/account/account.ts';
+import { type Account, badIn } from '../../../scenarios/run/account/account.ts';
 import { type KnownBugRuns, knownBugsIn } from '../../../scenarios/run/account/knownBugRuns.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
@@ -7,17 +7,25 @@ import { padEnd, widthOf } from '../../terminal/width.ts';
 import { knownMessage } from './knownBugTexts.ts';
 
 /** @param words - Those after `zablab` that play one run of the search. @returns The account, whose known bugs have commands. */
-export const withCommands = (account: Account, words: (run: number) => readonly string[]): Account =>
+export const withCommands = (
+  account: Account,
+  words: (run: number, laterBug?: string) => readonly string[],
+): Account =>
   account.map((entry) => {
     if (entry.known === undefined) return entry;
-    const { run = null } = entry.known;
-    const command = run === null ? null : shellWords(['zablab', ...words(run)]);
+    const { run = null, bug, isLater } = entry.known;
+    const command =
+      run === null ? null : shellWords(['zablab', ...words(run, isLater === true ? bug : undefined)]);
     return { ...entry, known: { ...entry.known, command } };
   });
 
+/** @returns The value of `--only`. */
+export const onlyWord = (run: number, bug?: string): string =>
+  bug === undefined ? `${run}` : `${run}:${bug}`;
+
 /** @param options - The words after `zablab fuzz` that determine the runs. */
 export const withFuzzCommands = (account: Account, options: readonly string[]): Account =>
-  withCommands(account, (run) => ['fuzz', ...options, '--only', String(run)]);
+  withCommands(account, (run, bug) => ['fuzz', ...options, '--only', onlyWord(run, bug)]);
 
 /** For the field `knownBugs` of JSON documents. */
 export const knownBugEntries = (account: Account) =>
@@ -33,7 +41,9 @@ export const knownBugEntries = (account: Account) =>
 /** @returns One line for all of them; nothing if there is none. */
 export function knownBugTexts(account: Account, context: Context): readonly string[] {
   const all = knownBugsIn(account);
-  return all.length === 0 ? [] : [context.text(knownMessage('known.brief', { all }))];
+  return all.length === 0
+    ? []
+    : [context.text(knownMessage('known.brief', { all, hasFailed: badIn(account).length > 0 }))];
 }
 
 /** @returns The heading and the rows of their table; nothing if there is none. */
@@ -51,11 +61,17 @@ export function knownBugRows(account: Account, context: Context): readonly (read
   return rows.length === 0 ? [] : [heading, ...rows];
 }
 
+/** @returns What stands below the table, if a row has no harm. */
+export const knownBugNotes = (account: Account, context: Context): readonly string[] =>
+  knownBugsIn(account).some(({ harm }) => harm === null)
+    ? [context.text(knownMessage('known.notPursued'))]
+    : [];
+
 /** Commands are never wrapped, so that they can be copied. */
 export function knownBugLines(account: Account, context: Context): readonly string[] {
   const rows = knownBugRows(account, context);
   const widthAt = (column: number): number => Math.max(...rows.map((row) => widthOf(row[column] ?? '')));
-  return rows.map(([bug = '', runs = '', harm = '', command = '']) =>
+  const lines = rows.map(([bug = '', runs = '', harm = '', command = '']) =>
     [
       padEnd(bug, widthAt(0)),
       ' '.repeat(widthAt(1) - widthOf(runs)) + runs,
@@ -65,4 +81,5 @@ export function knownBugLines(account: Account, context: Context): readonly stri
       .join('  ')
       .trimEnd(),
   );
+  return [...lines, ...knownBugNotes(account, context)];
 }

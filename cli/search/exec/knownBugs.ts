@@ -3,7 +3,7 @@ import { knownBugEntry } from '../../../scenarios/run/account/knownBugRuns.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
 import { playStory } from '../../../scenarios/run/play.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import { harmAfter } from '../../../search/guided/harmAfter.ts';
+import { harmOfBug } from '../../../search/guided/harmAfter.ts';
 import { storyOfRun } from '../../../search/programs/runRecorder.ts';
 import { causeWith } from '../../../search/subjects/causeOfFailure.ts';
 import type { Part } from './commandRun.ts';
@@ -19,6 +19,7 @@ export function withoutKnownBug(part: Part): Part {
   if (cause.kind !== 'known') return part;
   const violated = account.filter(({ kind, outcome }) => kind === 'property' && outcome === 'bad');
   const properties = violated.map(({ name }) => name).sort();
-  const entry = knownBugEntry({ bug: cause.bug, harm: harmAfter(story, failure), properties, run: null });
+  const { bug } = cause;
+  const entry = knownBugEntry({ bug, harm: harmOfBug(story, failure, bug), properties, run: null });
   return { ...part, failure: null, account: [...account.filter((one) => !violated.includes(one)), entry] };
 }

@@ -64,6 +64,7 @@ export const chinese: Translation<typeof english> = {
   'guided.recovery': (p) =>
     `检查了 ${grouped(p.checked)} 次运行，${grouped(p.recovered)} 次已恢复；详见 --detail`,
   'guided.asked': () => '其他缺陷',
+  'guided.asWritten': () => '故事未加改动就已失败',
   'guided.others': (p) =>
     `有 ${grouped(p.properties)} 条性质被违反，且不能归因于该版本的已知缺陷，但没有导致所找的危害。查看其中一条的首次运行：`,
   'guided.other': (p) =>

@@ -28,7 +28,7 @@ it('a search that meets only known bugs passes, and each of its outputs has the 
   const { code, out } = await typed(`${SEARCH} --results all.ndjson --summary summary.md`);
   expect([code, out.split('\n')[1]]).toEqual([0, expect.stringMatching(/^✓ No new failure in 6 runs/)]);
   expect(out).toContain('Nothing was new');
-  for (const shard of ['0/2', '1/2']) await typed(`${SEARCH} --shard ${shard} --results shards.ndjson`);
+  for (const shard of ['1/2', '2/2']) await typed(`${SEARCH} --shard ${shard} --results shards.ndjson`);
   const bugsIn = async (file: string) =>
     given((JSON.parse((await typed(`report ${file} --strict --json`)).out) as Document).checked[0]).knownBugs;
   const bugs = await bugsIn('all.ndjson');

@@ -26,7 +26,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     release: `版本，如 3.5.9；不写则为缺陷所属的版本，或 ${DEFAULT_RELEASE}`,
     runs: '运行的次数；不写则为 1000，有 --find 时为 5000（故事不可能出现要找的脑裂时为 200）。不写时，--bug 在找到该缺陷后即结束。all：配合故事和 --max-faults 1，逐一尝试每个单一故障；没有 --find 时寻找全部四种危害',
     for: '或在这段时间内尽量多地运行：60s、5m、2h',
-    only: '或只运行这个序号的一次',
+    only: '或只运行这个序号的一次；K:BUG 显示其中的这个已知缺陷',
     full: '每个故事都运行到底，而不是在故障全部结束且所有服务器一致时停止；不用于程序',
     until: programLimit,
     shard: '只运行 N 份中的第 I 份；各份合起来就是同样的运行',

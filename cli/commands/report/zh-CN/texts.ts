@@ -1,12 +1,20 @@
 import type { Translation } from '../../../../scenarios/text/catalogue.ts';
 import { grouped, list } from '../../../../scenarios/text/format.ts';
-import type { english } from '../texts.ts';
+import type { english, Violations } from '../texts.ts';
+
+function violations({ found, knownBugs, hasFailed }: Violations): string {
+  const violated = `${found} 条性质被违反`;
+  if (knownBugs === 0) return violated;
+  const known = `遇到了该版本的 ${knownBugs} 个已知缺陷`;
+  if (found > 0) return `${violated}；${known}`;
+  return hasFailed ? known : `没有新的失败；${known}`;
+}
 
 export const chinese: Translation<typeof english> = {
   'report.written': (p) =>
     (p.runs === 0
       ? '没有任何运行，因此未做检查'
-      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${p.found} 条性质被违反`) +
+      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${violations(p)}`) +
     (p.path === null ? '' : `：${p.path}`),
   'report.incomplete': (p) =>
     `“${p.command}” 缺少${p.planned === null ? '部分运行' : ` ${grouped(p.planned)} 次运行中的 ${grouped(p.missing)} 次`}${
@@ -24,9 +32,11 @@ export const chinese: Translation<typeof english> = {
   'report.knownEntry': (p) => `${p.file}:${p.line}：${p.text} · ${grouped(p.runs)} 次运行`,
   'report.noRuns': () => '没有任何运行，因此未做检查。',
   'report.title': () => 'ZooKeeper 的随机运行',
-  'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被违反`,
+  'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${violations(p)}`,
   'report.found': () => '被违反的性质',
   'report.nothing': () => '没有性质被违反。',
+  'report.nothingNew': () => '没有新的失败：每次违反都能由已知缺陷解释。',
+  'report.unless': (p) => `${p.text}（除非 ${p.file} 另有指定）`,
   'report.needsPage': () => '在本机运行 “zablab view” 时，这些链接才能打开。',
   'report.failure': (p) => `${p.name}：${p.isOfProgram ? '失败' : '被违反'}，${p.times}`,
   'report.fact': (p) => `${p.what}：${p.text}`,

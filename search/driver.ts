@@ -199,6 +199,8 @@ async function examine(subject: Subject, found: Shortened): Promise<Found> {
     begin: parts && (() => beginRun(resolved, parts)),
     harm: group.first.harm,
     story: exhibit.story,
+    judgement: drawn.judgement,
+    knownBug: exhibit.knownBug,
     depth: shrunk === null ? 'causes' : 'all',
     isBrief: true,
   });

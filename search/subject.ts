@@ -3,7 +3,9 @@ import type { FaultLimits } from './faultLimits.ts';
 import type { EnsembleConfig, ZabProcess } from '../model/index.ts';
 import type { Property, PropertyVerdict } from '../sim/index.ts';
 import type { Account, Remark } from '../scenarios/run/account/account.ts';
+import type { Judgement } from '../scenarios/run/account/knownBugSeen.ts';
 import type { Failure } from '../scenarios/run/failure.ts';
+import type { KnownBug } from '../scenarios/run/runResult.ts';
 import type { RunParts, ZabRun } from '../scenarios/run/runWith.ts';
 import type { Scenario } from '../scenarios/story/authored/scenario.ts';
 import type { Convergence } from './fuzz/convergence.ts';
@@ -37,6 +39,8 @@ export interface Drawn {
   readonly ignoresViolations?: boolean;
   /** Why its failure fails the search, which a shorter story must keep. `new`: it remains with all known bugs fixed. `before`: the story without the steps that lead to the harm. */
   readonly cause?: 'new' | { readonly bug: string } | { readonly harm: HarmName; readonly before: Scenario };
+  /** The user has chosen a run that its search counts under a known bug. Its report keeps that bug and its harm. */
+  readonly judgement?: Judgement;
   /** Which case of a story it is; or the seed of a run that is played in each case. */
   readonly case?: { readonly index: number; readonly label: LocalText | undefined };
   readonly inEachCase?: string;
@@ -123,6 +127,8 @@ export interface Exhibit {
   readonly parts?: RunParts;
   /** If a built-in property has failed: what the claims of the user make of the same story, with all its added requests. */
   readonly claims?: 'held' | 'violated' | undefined;
+  /** If a claim has failed: the bug of the release behind that. */
+  readonly knownBug?: KnownBug | null | undefined;
   /** Where a program of the user has failed: `12:3`, or `lib/lock.ts:12:3`. */
   readonly place?: string | null;
 }

@@ -14,7 +14,7 @@ import { pageParameters } from '../stories/viewTarget.ts';
 import type { Context } from '../terminal/context.ts';
 import { StoryFileError } from '../terminal/errors.ts';
 import { brokenRecord, ruleSentence } from './brokenRecord.ts';
-import { withKnownBugText } from './releaseText.ts';
+import { fixedText, withKnownBugText } from './releaseText.ts';
 import { type About, type Judged, judged } from './report/record.ts';
 import { recordMessage } from './report/texts.ts';
 import { brokenText, heldSummary, resultText } from './verdicts.ts';
@@ -116,6 +116,7 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
           .map((verdict) => resultText(verdict, context)),
       ].join('\n'),
       endedAtUs,
+      withFixes: fixedText(run.prepared.scenario, context),
       command: commandOf(run.input, word, wordsOf(changes)),
     },
     context,

@@ -76,7 +76,7 @@ export async function failureOf(found: Found, wording: Wording, context: Context
   if (examined === null) return brief;
   const { exhibit, procedure, faults } = examined;
   const { continuations } = shrunk ?? {};
-  const bugs = examined.mistake?.known?.names;
+  const bugs = (examined.mistake?.known ?? examined.knownBug)?.names;
   const told = {
     ...exhibit,
     story: withOriginsOf(exhibit.story, wording.origin?.cases?.[drawn.case?.index ?? 0], drawn.kept),

@@ -17,6 +17,7 @@ import { wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import { savedStory } from '../live/programs/programStory.ts';
 import { causesOf } from '../output/report/causes.ts';
+import { onlyWord } from '../output/report/knownBugs.ts';
 import type { FailureRecord } from '../output/report/record.ts';
 import { type Context, contextOf } from '../terminal/context.ts';
 import { Interruption } from '../terminal/errors.ts';
@@ -68,7 +69,7 @@ export function originOf(setting: FuzzSetting, kept: Pick<Origin, 'folder' | 'pa
     cases: 'cases' in options ? options.cases : story === null ? [] : [{ story }],
     bug: bug?.name,
     rerun: 'changes' in options ? wordsOf({ until: options.changes.until }) : [],
-    again: (run) => ['fuzz', ...drawOptions, '--only', String(run)],
+    again: (run) => ['fuzz', ...drawOptions, '--only', onlyWord(run, options.chosenBug)],
   };
 }
 

@@ -367,6 +367,14 @@ const isWait = (property: string): boolean => isStall(property) || claimNamed(pr
 
 const hasId = (name: string): boolean => name.startsWith('ZOOKEEPER-');
 
+/** @returns One bug of the run's release, by its name. */
+export const knownBugNamed = (name: string, run: Story): KnownBug | null =>
+  knownOf(
+    fixesIn(run).includes(name)
+      ? { variants: [], fixed: fixedBug([name], run) }
+      : { variants: [name], fixed: null },
+  );
+
 function fixedBug(names: readonly string[], run: Story): KnownBug {
   const hasOne = (release: Release): boolean => Object.keys(rulesOfFixes(names, release)).length > 0;
   const newest = allReleasesOf(run).findLast(hasOne) ?? DEFAULT_RELEASE;

@@ -2,6 +2,7 @@
 import { ASSERTION, type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName, HarmSeen } from '../../scenarios/run/harm/harm.ts';
 import { harmsOf, longestOutage } from '../../scenarios/run/harm/harmsOf.ts';
+import { type Judgement, rankOf } from '../../scenarios/run/account/knownBugSeen.ts';
 import type { Budget } from '../../scenarios/run/experiment.ts';
 import {
   budgetOfBlame,
@@ -10,6 +11,7 @@ import {
   effectsOf,
   forBlame,
   graceEndUs,
+  knownBugNamed,
   namesOf,
   verbsBehind,
   withFixOf,
@@ -98,6 +100,8 @@ export interface Asked {
   readonly story?: Scenario;
   /** Behind the violation, if that has been looked for. */
   readonly knownBug?: KnownBug | null | undefined;
+  /** Of the search that has counted this run under a known bug. That bug is named, and a graver harm of another bug is left out. */
+  readonly judgement?: Judgement | undefined;
   /** `causes`: no fix is tried, as for a story that was not shrunk. `mistake`: nor any setting. By default, all is done. */
   readonly depth?: 'causes' | 'mistake' | 'all';
   readonly isBrief?: boolean;
@@ -117,12 +121,14 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     const values = failure.property === STUCK ? { ids: [], readings: [] } : explanation.servers;
     return { ...rest, harms: null, explanation: { ...explanation, servers: values } };
   }
-  const { begin, depth = 'all', isBrief = false } = asked;
+  const { begin, depth = 'all', isBrief = false, judgement } = asked;
   const isPlayable =
     failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(scenario.run, failure));
   const run =
     isPlayable && depth !== 'causes' && isBuiltIn(failure) ? forBlame(scenario.run, failure) : scenario.run;
-  const seen = isPlayable ? harmsFor({ ...scenario, run }, failure, asked.harm) : null;
+  const seen = isPlayable
+    ? harmsAsJudged(harmsFor({ ...scenario, run }, failure, asked.harm), judgement)
+    : null;
   const argument = argumentOf(() => beginRun(scenario, UNWATCHED), seen ?? []);
   const isTried = isPlayable && depth !== 'causes';
   const violation = isTried && isBuiltIn(failure) ? failure : null;
@@ -133,7 +139,8 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     failures: ofHarms.length > 0 ? ofHarms : worst ? [worst] : [],
     step: argument.at(-1)?.fails,
   };
-  const { mistake, cures } = mistakeFor(run, seen ?? [], effects, budget, asked.knownBug);
+  const found = mistakeFor(run, seen ?? [], effects, budget, asked.knownBug);
+  const { mistake, cures } = judgement ? mistakeAsJudged(found, judgement, run) : found;
   const ending = worst && endingAfter(run, worst);
   const retraced = traceToBreach(scenario, failure, begin);
   const servers = seen?.[0]
@@ -228,6 +235,26 @@ export function allHarmsOf(scenario: ResolvedScenario): readonly HarmSeen[] {
 const endingAfter = (run: RunDescription, { property, atUs }: Failure): RunDescription =>
   property === LEADERLESS ? run : { ...run, untilUs: graceEndUs({ names: [property], atUs }, run) };
 
+/** @returns Null if only another bug has done harm, so that the report does not call the story harmless. */
+function harmsAsJudged(harms: readonly HarmSeen[], judgement?: Judgement): readonly HarmSeen[] | null {
+  const own = harms.filter(
+    ({ name }) => judgement === undefined || rankOf({ harm: name }) >= rankOf(judgement),
+  );
+  return own.length === 0 && harms.length > 0 ? null : own;
+}
+
+interface Blame {
+  readonly mistake: Mistake | null;
+  readonly cures: readonly string[];
+}
+
+/** If either of two fixes prevents a failure, the search and the report may come upon different ones. */
+function mistakeAsJudged(found: Blame, { bug }: Judgement, run: RunDescription): Blame {
+  const known = knownBugNamed(bug, run);
+  const isNamed = (found.mistake?.known?.names ?? found.mistake?.switchedOn)?.includes(bug) === true;
+  return isNamed || known === null ? found : { mistake: { known, switchedOn: [] }, cures: [] };
+}
+
 /** @param failures - One for each harm; without a harm, the violation. @param known - Behind that violation, if it has been found. */
 function mistakeFor(
   run: RunDescription,
@@ -235,7 +262,7 @@ function mistakeFor(
   { failures, step }: Pick<Effects, 'step'> & { readonly failures: readonly Failure[] },
   budget: Budget,
   known: KnownBug | null = null,
-): { readonly mistake: Mistake | null; readonly cures: readonly string[] } {
+): Blame {
   if (failures.length === 0) return { mistake: null, cures: [] };
   if (known !== null && harms.length === 0 && run.ensemble.variants.length === 0)
     return { mistake: { known, switchedOn: [] }, cures: [] };

@@ -13,6 +13,7 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { clientIn } from '../../scenarios/story/resolve/clients.ts';
 import { migrated } from '../../scenarios/run/migration/migrate.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { bugOfClaim } from '../damage/bugOfClaim.ts';
 import { spanFrom } from '../guided/spans.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import { pursue } from '../guided/toHarm.ts';
@@ -154,7 +155,9 @@ export class InvariantSubject implements Subject {
         ? judgeClaims(story, this.claims, story.seed === this.given.seed ? {} : this.limits())
         : playStory(resolveScenario(story), { property, parts });
     const claims = failure === null || isOwn(failure) ? undefined : this.claimsIn(story);
-    return failure && { story, failure, claims, ...(property !== EXPECTED && { parts }) };
+    if (failure === null) return null;
+    const exhibit = { story, failure, claims, ...(property !== EXPECTED && { parts }) };
+    return { ...exhibit, knownBug: bugOfClaim(exhibit) };
   };
 
   /** @returns Undefined if they cannot say, as when one throws at data that its author does not know. */

@@ -90,7 +90,9 @@ export async function check(
         context.text(checkMessage('check.interrupted', { done: done.length, all: candidates.length })),
         summary,
       ];
-  printEnd([...markedTexts(done, context), ...closing], done, lines);
+  // The line of a pass has named zablab's fixes already.
+  const fixes = new Set(done.flatMap((one) => (one.kind === 'judged' && isRed(one) && one.withFixes) || []));
+  printEnd([...markedTexts(done, context), ...fixes, ...closing], done, lines);
   reports.write(report);
   if (options.json === true)
     reports.printJson(report, { ...checkDocument(done, context), ...(!isWhole && { interrupted: true }) });

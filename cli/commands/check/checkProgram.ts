@@ -37,7 +37,7 @@ import { faultLimitsOf } from '../../search/faultOptions.ts';
 import { faultOptions } from '../../arguments/sharedOptions.ts';
 import { wordsFor } from '../../arguments/values.ts';
 import type { Values } from '../../arguments/declaration.ts';
-import { testedText } from '../../output/releaseText.ts';
+import { fixedText, testedText } from '../../output/releaseText.ts';
 
 interface CodeOptions {
   /** For random faults; null: none. */
@@ -124,6 +124,7 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
       ].join(' · '),
       details: context.text(checkMessage('check.programOutput', { seeds, digests })),
       endedAtUs: totals.endedAtUs,
+      withFixes: fixedText(programStory(changes), context),
       command: [...again(seed), ...more],
     };
     return judged(about, evidence, context);
@@ -226,6 +227,7 @@ async function checkInvariant(
     warnings: counts.cutShort > 0 ? [{ sentence: `${about.shown}: ${cutShort}` }] : [],
     details: context.text(recordMessage('record.identity', { ...counts, seed, digest })),
     endedAtUs,
+    withFixes: fixedText(story, context),
     // An expectation that fails with other delays belongs to no single run.
     command:
       last === undefined && before !== null && verdictOf(account) === 'failed'

@@ -1,9 +1,10 @@
 /** The record as Markdown, for the summary of a job. */
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
+import { groupBy } from '../../../sim/data/groupBy.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { summaryOf } from './json.ts';
-import { knownBugRows } from './knownBugs.ts';
+import { knownBugNotes, knownBugRows } from './knownBugs.ts';
 import { errorsOf, linkOf, placedText, repeatOf } from './problems.ts';
 import { accountOfAll, type Checked, countOf, type FailureRecord, isRed, type Report } from './record.ts';
 import { plainDetails } from './text.ts';
@@ -23,6 +24,7 @@ export function markdownReport({ command, checked, summary, notes = [] }: Report
     `### zablab ${command}`,
     '',
     `${mark} ${text}`,
+    ...fixesLines(checked, text),
     ...(items.length === 0 ? [] : ['', ...items]),
     ...checked.flatMap((one) => knownBugTable(one, checked.length > 1, context)),
     ...notes.flatMap((line) => ['', line]),
@@ -30,8 +32,21 @@ export function markdownReport({ command, checked, summary, notes = [] }: Report
   ].join('\n');
 }
 
+/** Names the results that had zablab's fixes, unless all had them. Built-in stories are left out beside files of the user. */
+function fixesLines(checked: readonly Checked[], summary: string): readonly string[] {
+  const results = checked.filter((one) => one.kind === 'judged');
+  const own = results.filter(({ folder }) => folder !== null);
+  const asked = own.length > 0 ? own : results;
+  return [...groupBy(asked, ({ withFixes }) => withFixes)].flatMap(([text, all]) => {
+    if (text === undefined || summary.includes(text)) return [];
+    const isNamed = all.length < own.length;
+    return ['', code(text) + (isNamed ? `: ${all.map(({ shown }) => code(shown)).join(', ')}` : '')];
+  });
+}
+
 function knownBugTable(checked: Checked, isNamed: boolean, context: Context): readonly string[] {
-  const [heading, ...rows] = checked.kind === 'judged' ? knownBugRows(checked.account, context) : [];
+  const account = checked.kind === 'judged' ? checked.account : [];
+  const [heading, ...rows] = knownBugRows(account, context);
   if (heading === undefined) return [];
   const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   const cellOf = (text: string): string => (text === '' ? '' : code(text).replaceAll('|', '\\|'));
@@ -41,6 +56,7 @@ function knownBugTable(checked: Checked, isNamed: boolean, context: Context): re
     lineOf(heading),
     lineOf(heading.map(() => '---')),
     ...rows.map((row) => lineOf(row.map(cellOf))),
+    ...knownBugNotes(account, context).flatMap((note) => ['', note]),
   ];
 }
 

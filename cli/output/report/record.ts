@@ -19,7 +19,7 @@
  */
 import type { Step } from '../../../search/argument/step.ts';
 import type { Inquiry } from '../../../search/damage/inquiry.ts';
-import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
+import { type HarmName, harmNames } from '../../../scenarios/run/harm/harm.ts';
 import type { KnownBug } from '../../../scenarios/run/runResult.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
 import type { Path, Position } from '../../../scenarios/text/mistakes/scenarioError.ts';
@@ -33,6 +33,8 @@ import {
   type Verdict,
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
+import { withReported } from '../../../scenarios/run/account/knownBugRuns.ts';
+import type { KnownBugSeen } from '../../../scenarios/run/account/knownBugSeen.ts';
 import { warningTexts } from '../../../scenarios/run/account/remarkText.ts';
 import { remarkText } from '../../../api/message.ts';
 import type { About } from '../../terminal/about.ts';
@@ -178,6 +180,8 @@ export interface Judged extends About {
   readonly warnings: readonly Note[];
   /** What was done, in one line. */
   readonly summary: string;
+  /** What was simulated, if that has zablab's fixes: "ZooKeeper 3.10.0 with zablab's fixes". */
+  readonly withFixes?: string | undefined;
   /** Seeds and digests, from which the runs can be identified. */
   readonly details: string;
   /** Virtual time. */
@@ -225,13 +229,31 @@ export interface Report {
 
 export interface Evidence
   extends Pick<Judged, 'account' | 'summary' | 'command'>,
-    Partial<Pick<Judged, 'failures' | 'warnings' | 'details' | 'endedAtUs'>> {
+    Partial<Pick<Judged, 'failures' | 'warnings' | 'details' | 'endedAtUs' | 'withFixes'>> {
   /** Finds the place in the file of an entry that has a path. */
   readonly positionOf?: (path: Path) => Position | null;
   /** That file, if it is not the one that was checked. */
   readonly storyFile?: string;
   /** For entries of several files and commands. */
   readonly originOf?: (remark: Remark) => Pick<FailureRecord, 'file' | 'position' | 'commands'>;
+}
+
+/** @returns The known bugs that a report blames, with its gravest harm. */
+function knownBugsOf(
+  { inquiry, run, commands }: FailureRecord,
+  repeat: string | null,
+): readonly KnownBugSeen[] {
+  const { known, alone } = inquiry?.mistake ?? {};
+  const [harm = null] = (alone ?? inquiry?.harms?.map(({ name }) => name) ?? []).toSorted(
+    (a, b) => harmNames.indexOf(a) - harmNames.indexOf(b),
+  );
+  return (known?.names ?? []).map((bug) => ({
+    bug,
+    harm,
+    properties: [],
+    run: run ?? null,
+    command: commands?.repeat ?? repeat,
+  }));
 }
 
 /** Each failure becomes a bad entry of the account, and each bad entry that no failure describes becomes a failure. */
@@ -250,7 +272,8 @@ export function judged(about: About, evidence: Evidence, { language }: Pick<Cont
   const added = failures.filter((failure) => !bad.some((entry) => describes(failure, entry))).map(entryOf);
   const others = bad.filter((entry) => !failures.some((one) => describes(one, entry))).map(noteOf);
   const repeat = command.length === 0 ? null : shellWords(['zablab', ...command]);
-  const account = [...evidence.account, ...added];
+  const reported = failures.flatMap((one) => knownBugsOf(one, repeat));
+  const account = [...withReported(evidence.account, reported), ...added];
   return {
     ...about,
     kind: 'judged',
@@ -265,6 +288,7 @@ export function judged(about: About, evidence: Evidence, { language }: Pick<Cont
     details,
     endedAtUs,
     command,
+    ...(evidence.withFixes !== undefined && { withFixes: evidence.withFixes }),
   };
 }
 

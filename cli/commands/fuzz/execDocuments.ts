@@ -4,6 +4,7 @@ import { resolveScenario } from '../../../api/runs.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import { holdingsBlocks } from '../../output/holdings.ts';
 import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
+import { withFuzzCommands } from '../../output/report/knownBugs.ts';
 import { fixedText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { commandOnFile, oneLine } from '../../terminal/oneLine.ts';
@@ -104,7 +105,7 @@ export function execRecord(
   return judged(
     { subject: 'command', shown: setting.command, folder: null },
     {
-      account,
+      account: withFuzzCommands(account, setting.words),
       positionOf: setting.positionOf,
       ...(setting.file !== null && { storyFile: setting.file }),
       failures: report.failures.map((finding) => recordOf(finding, context)),

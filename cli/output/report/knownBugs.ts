@@ -23,9 +23,13 @@ export const withCommands = (
 export const onlyWord = (run: number, bug?: string): string =>
   bug === undefined ? `${run}` : `${run}:${bug}`;
 
-/** @param options - The words after `zablab fuzz` that determine the runs. */
+/** @param options - The words after `zablab fuzz` that determine the runs. Those of a command have no numbers, so its rows repeat the search. */
 export const withFuzzCommands = (account: Account, options: readonly string[]): Account =>
-  withCommands(account, (run, bug) => ['fuzz', ...options, '--only', onlyWord(run, bug)]);
+  withCommands(account, (run, bug) => ['fuzz', ...options, '--only', onlyWord(run, bug)]).map((entry) =>
+    entry.known?.command === null
+      ? { ...entry, known: { ...entry.known, command: shellWords(['zablab', 'fuzz', ...options]) } }
+      : entry,
+  );
 
 /** For the field `knownBugs` of JSON documents. */
 export const knownBugEntries = (account: Account) =>

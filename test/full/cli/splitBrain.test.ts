@@ -53,15 +53,14 @@ it('counts the same in a report of shards, also if runs were done twice', async 
   expect(whole.runsWithout).toBe(4);
 });
 
-it('reports the failure of a variation, and then does not say that there was no split brain', async () => {
+it('reports the failure of a variation, and plays the rest of it for a split brain', async () => {
   const setting = 'variants=ZOOKEEPER-1412';
   const subject = await subjectOf({ profile: 'split-brain', settings: [setting] });
   let run = 0;
   while (run < 200 && (await subject.play(subject.draw(`1/${run}`))).failure === null) run++;
   const { code, out } = await inFolder().type(...SEARCH, '--set', setting, '--only', String(run));
   expect(code).toBe(1);
-  expect(out).toMatch(/answers are current[^]*\/overlap[^]*Split brain was not ruled out/);
-  expect(out).not.toContain('No split brain');
+  expect(out).toMatch(/answers are current[^]*\/overlap[^]*No split brain in 1 run: /);
 });
 
 it('keeps the tickTime of each figure in its results', async () => {

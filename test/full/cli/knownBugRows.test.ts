@@ -66,8 +66,8 @@ it.each([
     ]);
   }
   for (const { report } of failures)
-    for (const { bug, harm } of knownBugs)
-      if (report.mistake.names.includes(bug)) expect(harm).toBe(report.harms?.[0]?.name);
+    for (const { harm } of knownBugs.filter(({ bug }) => report.mistake.names.includes(bug)))
+      expect(harm).toBe(report.harms?.[0]?.name);
 });
 
 it('a harm of another bug does not count, and "none yet" is explained', async () => {

@@ -17,7 +17,8 @@ import { caught } from '../../../sim/data/thrown.ts';
 import { originOf, withOrigin } from '../../story/origin.ts';
 import { UNWATCHED } from '../checkingOnly.ts';
 import { playStory } from '../play.ts';
-import { ROLLS_MAX, type RollOrder } from '../../story/words/vocabulary.ts';
+import { type RollOrder, STEPS_MAX } from '../../story/words/vocabulary.ts';
+import { RollLimit } from './rollLimit.ts';
 import { type RollGate, waiting, waitOfRoll } from './rollWaits.ts';
 
 export interface Reading {
@@ -52,11 +53,6 @@ export function withPlainSteps(value: unknown, reading: Reading): Scenario {
   if (!Array.isArray(all) || !all.some(isForReader)) return value as Scenario;
   checkShape(writtenShape, value, []);
   const written = all as readonly Written[];
-  const rolls = written.flatMap(({ roll }, index) => (roll === undefined ? [] : index));
-  if (rolls.length > ROLLS_MAX) {
-    const params = { rolls: rolls.length, rollsMax: ROLLS_MAX };
-    throw new ScenarioError(['steps', rolls[ROLLS_MAX] as number], { id: 'error.tooManyRolls', params });
-  }
   const bare = checkScenario(changed(value as Scenario, { steps: [], expect: undefined, until: undefined }));
   const origins = written.map((part, index) => originOf(part) ?? { index, part });
   const files = origins.map(({ index }) => reading.fileOf(index));
@@ -69,19 +65,35 @@ export function withPlainSteps(value: unknown, reading: Reading): Scenario {
     lists.flatMap((list) => list ?? []),
   );
   const cast = castOf(base);
-  const steps: AuthoredStep[] = [];
-  for (const [index, step] of written.entries()) {
-    const place = { base, cast, above: steps, path: ['steps', index], file: files[index] };
-    const plain =
-      step.roll === undefined
-        ? startsOf(step, place)
-        : rollOf({ ...step, ...reading.roll }, lists[index], place, reading);
-    const moved = casts[index] ? movedServers(cast, casts[index], index) : [];
-    const origin = origins[index] && { ...origins[index], ...(moved.length > 0 && { moved }) };
-    steps.push(...plain.map((one) => withOrigin(changed(one, { optional: step['optional'] }), origin)));
-  }
+  const plainSteps = (leaderOf: LeaderOf, onRoll?: (path: Path, steps: number) => void) => {
+    const steps: AuthoredStep[] = [];
+    for (const [index, step] of written.entries()) {
+      const place = { base, cast, above: steps, path: ['steps', index], file: files[index] };
+      const plain =
+        step.roll === undefined
+          ? startsOf(step, place)
+          : rollOf({ ...step, ...reading.roll }, lists[index], place, leaderOf);
+      if (step.roll !== undefined) onRoll?.(place.path, plain.length);
+      const moved = casts[index] ? movedServers(cast, casts[index], index) : [];
+      const origin = origins[index] && { ...origins[index], ...(moved.length > 0 && { moved }) };
+      steps.push(...plain.map((one) => withOrigin(changed(one, { optional: step['optional'] }), origin)));
+      if (steps.length <= STEPS_MAX) continue;
+      const params = { steps: steps.length, stepsMax: STEPS_MAX };
+      throw new ScenarioError(place.path, { id: 'error.tooManySteps', params });
+    }
+    return steps;
+  };
+  // The number of steps does not depend on who leads, so they are counted before anything is played.
+  const limit = new RollLimit(written.filter(({ roll }) => roll !== undefined).length);
+  const counted = plainSteps(
+    () => limit.noteReplay(),
+    (path, steps) => limit.noteRoll(path, steps),
+  );
+  const steps = limit.hasReplays ? plainSteps((above) => leaderAfter(above, base, reading.asRun)) : counted;
   return { ...(value as Scenario), ensemble: base.ensemble, steps };
 }
+
+type LeaderOf = (steps: readonly AuthoredStep[]) => number | null;
 
 const settingsIn = ({ roll, zooCfg }: Written): AuthoredZooCfg | undefined =>
   roll !== undefined && typeof zooCfg === 'string' ? { zooCfg } : undefined;
@@ -188,7 +200,7 @@ function rollOf(
   step: Written,
   listed: readonly number[] | undefined,
   place: Place,
-  { asRun }: Reading,
+  leaderOf: LeaderOf,
 ): readonly AuthoredStep[] {
   if ('every' in step)
     throw new ScenarioError([...place.path, 'every'], { id: 'error.repeatedRoll', params: {} });
@@ -230,7 +242,7 @@ function rollOf(
   const all = named === null ? [...changing, ...ordered(restarted)] : ordered(named);
   const rest = step.order === 'followers first' ? all.filter((id) => restarted.includes(id)) : [];
   for (const server of all.filter((id) => !rest.includes(id))) take(server);
-  const leader = rest.length > 1 ? leaderAfter([...place.above, ...steps], place.base, asRun) : null;
+  const leader = rest.length > 1 ? leaderOf([...place.above, ...steps]) : null;
   for (const server of rest.toSorted((a, b) => Number(a === leader) - Number(b === leader))) take(server);
   // With reconfiguration on, a server takes the list of its leader, whatever its file says.
   const { ensemble } = place.base;

@@ -87,15 +87,28 @@ export function absentMembers(steps: readonly AuthoredStep[], first: Cast): read
   return first.servers.filter((id) => roles.get(id) !== null && !inUse.includes(id));
 }
 
+interface Use {
+  readonly steps: readonly AuthoredStep[];
+  readonly cast: Cast;
+  readonly stopped: number;
+  readonly started: ReadonlySet<number>;
+  readonly removed: ReadonlySet<number>;
+}
+
+/** By the first cast. Each wait asks about the steps above it, so the next one goes on from there. */
+const lastUses = new WeakMap<Cast, Use>();
+
 /** @returns Those servers; the started ones that a `reconfig` is to remove; and how many a step has stopped by their role. */
 function useOf(steps: readonly AuthoredStep[], first: Cast) {
-  let cast = first;
-  let stopped = 0;
-  const started = new Set<number>();
-  const removed = new Set<number>();
+  const last = lastUses.get(first);
+  const before = last?.steps.every((step, index) => step === steps[index]) ? last : undefined;
+  let cast = before?.cast ?? first;
+  let stopped = before?.stopped ?? 0;
+  const started = new Set(before?.started);
+  const removed = new Set(before?.removed);
   const idsIn = (named: unknown): readonly number[] =>
     cast.servers.filter((id) => (named === 'all' ? !cast.spare.includes(id) : [named].flat().includes(id)));
-  for (const step of steps) {
+  for (const step of steps.slice(before?.steps.length)) {
     for (const id of idsIn(startedIn(step))) {
       started.add(id);
       removed.delete(id);
@@ -108,6 +121,7 @@ function useOf(steps: readonly AuthoredStep[], first: Cast) {
       stopped = Math.max(0, stopped - idsIn(step.start).filter((id) => !cast.spare.includes(id)).length);
     cast = afterStart(cast, step);
   }
+  lastUses.set(first, { steps: [...steps], cast, stopped, started, removed });
   const all = cast.servers.filter((id) => started.has(id));
   return {
     servers: all.filter((id) => !removed.has(id)),

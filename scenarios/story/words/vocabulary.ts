@@ -64,8 +64,6 @@ export const expectationKeys = [
 
 /** More would be a campaign, not a story. */
 export const STEPS_MAX = 10_000;
-/** Each roll is worked out from all steps above it, and has several elections. */
-export const ROLLS_MAX = 1_000;
 /** Znodes that a story creates: more would take minutes and gigabytes. */
 export const ZNODES_MAX = 100_000;
 /** Server ids are what ZooKeeper's `myid` allows. */

@@ -39,6 +39,20 @@ export interface TraceRow {
   readonly holds?: readonly string[];
 }
 
+/** Stands for each row that a list of rows leaves out, so that the others keep their places. */
+export const LEFT_OUT: TraceRow = {
+  i: -1,
+  t: 0,
+  node: -1,
+  kind: 'leftOut',
+  peer: 0,
+  cause: -1,
+  prevLocal: -1,
+  event: 0,
+  msg: -1,
+  data: {},
+};
+
 /** Rows of a chunk, and values of a list: two to this power. */
 const BITS = 12;
 const SIZE = 1 << BITS;

@@ -1,5 +1,5 @@
 /** The record of one run of a story, for `run` and `check`. */
-import { EVENTS_MAX } from '../../search/damage/mistake.ts';
+import { isWithinReach } from '../../search/damage/mistake.ts';
 import { remarkText } from '../../api/message.ts';
 import { badIn } from '../../scenarios/run/account/account.ts';
 import { byResult, type CountedVerdict } from '../../scenarios/run/propertyResults.ts';
@@ -67,7 +67,7 @@ export function mainFailureOf(
     (reason && { ...end, message: reason.en, reason });
   const failure =
     unexpected ?? expected.flatMap((name) => violated.filter(({ property }) => property === name))[0];
-  if (failure === undefined || failure.event > EVENTS_MAX) return null;
+  if (failure === undefined || !isWithinReach(resolved.run, failure)) return null;
   const isExpected = unexpected === undefined;
   const record = brokenRecord(
     { story, resolved, failure, begin: found.capsule && begin },

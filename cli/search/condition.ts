@@ -2,6 +2,7 @@
 import { quickSettingFor } from '../../apps/diagnose/remedies/quickSetting.ts';
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { shortBugText } from '../../scenarios/text/bugs.ts';
 import { duration, moment } from '../../scenarios/text/format.ts';
 import { wordsIn } from '../../search/damage/damageView.ts';
@@ -13,15 +14,23 @@ import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 
-/** @param events - Of the failing run, up to `atUs`. */
+interface FailingRun {
+  /** Its events up to `atUs`. */
+  readonly event: number;
+  readonly atUs?: number | null | undefined;
+  /** The story with the saved states at which the replays begin. */
+  readonly saved?: RunDescription;
+}
+
 export async function conditionOf(
   story: Scenario,
-  { event: events, atUs }: { readonly event: number; readonly atUs?: number | null | undefined },
+  { event: events, atUs, saved }: FailingRun,
   replay: Judge,
   context: Context,
 ): Promise<Pick<FailureRecord, 'condition' | 'toAccept'>> {
   const needs = await neededParts(story, events, {
     replay,
+    saved,
     settingFor: quickSettingFor,
     failsAtUs: atUs ?? Infinity,
   });

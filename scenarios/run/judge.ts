@@ -72,18 +72,19 @@ function replayOf(scenario: ResolvedScenario, eventsMax: number) {
 /** For an experiment with a story that needs no code of the user. */
 export const judgeAlone: Replay<Scenario> = (story, eventsMax) => replayOf(resolveScenario(story), eventsMax);
 
-/** As `judgeAlone`, for changes of one story. @param events - Of its run. If they are many, replays begin at its saved states. */
-export function judgeChangesOf(story: Scenario, events: number): Replay<Scenario> {
-  let saved: ReturnType<typeof savedOf> | null = null;
-  const save = (own: ResolvedScenario) => {
-    const replay: Replay<RunDescription> = (run, eventsMax) => replayOf({ ...own, run }, eventsMax);
-    const method = { replay, budget: { events: Infinity, ofOneReplay: 2 * events } };
-    const failure = { property: EXPECTED, event: events };
-    return savedOf(resumable(own.run, failure, (run) => experiment(run, (same) => same, method)));
-  };
-  return (changed, eventsMax) => {
-    if (saved === null) saved = save(withProcedureEnd(resolveScenario(story)));
-    const scenario = resolveScenario(changed);
-    return replayOf({ ...scenario, run: withSaved(scenario.run, saved) }, eventsMax);
-  };
+/** @param events - Of its run. @returns The story with saved states if these are many, for replays that ask whether anything in it is bad. */
+export function forJudging(story: Scenario, events: number): RunDescription {
+  const own = withProcedureEnd(resolveScenario(story));
+  const replay: Replay<RunDescription> = (run, eventsMax) => replayOf({ ...own, run }, eventsMax);
+  const method = { replay, budget: { events: Infinity, ofOneReplay: 2 * events } };
+  const failure = { property: EXPECTED, event: events };
+  return resumable(own.run, failure, (run) => experiment(run, (same) => same, method));
 }
+
+/** As `judgeAlone`, for changes of one story. @param own - Replays begin at its saved states. */
+export const judgeChangesOf =
+  (own: RunDescription): Replay<Scenario> =>
+  (changed, eventsMax) => {
+    const scenario = resolveScenario(changed);
+    return replayOf({ ...scenario, run: withSaved(scenario.run, savedOf(own)) }, eventsMax);
+  };

@@ -5,10 +5,9 @@ import type { Answer } from './experiment.ts';
 import type { Failure } from './failure.ts';
 import { harmMonitors } from './harm/monitors.ts';
 import { splitBrainOfWrite } from './harm/splitBrain.ts';
-import { servingServers } from './outages/service.ts';
 import { playStory } from './play.ts';
 import type { ZabRun } from './runWith.ts';
-import { type SavedStates, savedOf, withSaved } from './savedStates.ts';
+import { isCalm, type Routine, type SavedStates, savedOf, withSaved } from './savedStates.ts';
 
 /** A state comes so many events after the last fault, so that a replay has the whole of an incident. A short run has no state. */
 const EVENTS_MIN = 4_000;
@@ -18,15 +17,26 @@ const STATES_MAX = 16;
 /** The run that saves states forgets nothing, so it has all its transactions in memory. */
 const EVENTS_MAX = 2_000_000;
 
-/** No disk has failed, no step is waiting, and each running server serves. A fix that begins here finds nothing half done. */
-function isCalm({ world, waits }: ZabRun): boolean {
-  const serving = servingServers(world.states());
-  return (
-    waits.length === 0 &&
-    world.failedDisks.length === 0 &&
-    serving.length > 0 &&
-    world.servers.every((id) => serving.includes(id) || !world.isUp(id))
-  );
+/** Notes the routines of a run, which it is shown now and then. */
+class Routines {
+  readonly found: Routine[] = [];
+  private steps = 0;
+  private fromEvent = EVENTS_MIN;
+  private lastState: ZabRun | undefined;
+
+  /** @param steps - It grows with each fault and each other step. @param state - The run, if that has just been saved. */
+  note(run: ZabRun, steps: number, state: ZabRun | undefined): void {
+    const { eventCount } = run.world;
+    if (steps > this.steps || !isCalm(run)) this.fromEvent = eventCount + EVENTS_MIN;
+    this.steps = steps;
+    if (state === undefined) return;
+    // A routine ends one state early, so that a trace has the requests that are under way at the last one.
+    const { found, fromEvent, lastState: end } = this;
+    this.lastState = state;
+    if (end === undefined || end.world.eventCount < fromEvent + EVENTS_MIN) return;
+    if (found.at(-1)?.fromEvent === fromEvent) found.pop();
+    if (found.push({ fromEvent, end }) > STATES_MAX) found.shift();
+  }
 }
 
 /** @returns The last calm state before each fault and before the first violation, harm or the end. */
@@ -37,19 +47,24 @@ function saveStates(story: RunDescription): SavedStates {
   const states: ZabRun[] = [];
   const faultsIn = (run: ZabRun): number => faults.reduce((sum, index) => sum + run.timesTaken(index), 0);
   let [taken, nextEvent, isReplaced] = [0, 0, false];
-  const isOver = (run: ZabRun): boolean => {
+  const save = (run: ZabRun): ZabRun | undefined => {
     const { eventCount, nowUs } = run.world;
     if (faultsIn(run) > taken)
       [taken, nextEvent, isReplaced] = [faultsIn(run), eventCount + EVENTS_MIN, false];
-    if (eventCount < nextEvent || nowUs === story.untilUs || !isCalm(run)) return false;
+    if (eventCount < nextEvent || nowUs === story.untilUs || !isCalm(run)) return undefined;
     if (isReplaced) states.pop();
     if (states.push(run.fork()) > STATES_MAX) states.shift();
     [nextEvent, isReplaced] = [eventCount + EVENTS_BETWEEN, true];
+    return states.at(-1);
+  };
+  const routines = new Routines();
+  const isOver = (run: ZabRun): boolean => {
+    routines.note(run, faultsIn(run) + story.steps.length - run.stepsLeft.length, save(run));
     return false;
   };
   const parts = { properties: [...harmMonitors, splitBrainOfWrite], isIncomparable: true, stopsLoops: true };
-  playStory({ run: story }, { parts, isOver, eventsMax: EVENTS_MAX });
-  return { story, states };
+  const { failure } = playStory({ run: story }, { parts, isOver, eventsMax: EVENTS_MAX });
+  return { story, states, routines: routines.found, endsInViolation: failure !== null };
 }
 
 /** The commands ask several times about one failure. */
@@ -82,12 +97,10 @@ export function resumable(
   return trusted;
 }
 
-function withTrusted(
-  { story, states }: SavedStates,
-  answerFor: (story: RunDescription) => Answer,
-): RunDescription {
+function withTrusted(saved: SavedStates, answerFor: (story: RunDescription) => Answer): RunDescription {
+  const { story, states } = saved;
   const first = (count: number): RunDescription =>
-    withSaved(story, { story, states: states.slice(0, count) });
+    withSaved(story, { ...saved, states: states.slice(0, count) });
   const withAllFixes = (count: number): Answer =>
     answerFor(withFixes(switchedOff(first(count), variantsIn(story)), fixesIn(story)));
   const hasBugs = variantsIn(story).length + fixesIn(story).length > 0;

@@ -2,7 +2,7 @@
 import { AssertionError } from '../../sim/index.ts';
 import { tick } from '../../sim/tick.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
-import { beginOrResume } from './savedStates.ts';
+import { beginOrResume, saveChange } from './savedStates.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
 import { ASSERTION, type Failure, failureOf, LEADERLESS, serverToReturn, STOPPED } from './failure.ts';
 import { leaderlessAfter, leaderlessIn } from './account/leaderless.ts';
@@ -94,6 +94,7 @@ export function playStory(
       run.advance(atUs);
       tick(run, atUs === untilUs ? 'end' : null);
       if (failed() !== null || isOver?.(run) === true) break;
+      saveChange(scenario.run, run, parts);
     }
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error;

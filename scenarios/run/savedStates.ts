@@ -10,6 +10,7 @@ import type { RunDescription } from '../story/resolve/resolved.ts';
 import { stopInLoop } from './account/loop.ts';
 import { judgesOf } from './expectations/judges.ts';
 import { remarksOn } from './narration/remarks.ts';
+import { servingServers } from './outages/service.ts';
 import { beginRun, propertiesOf } from './run.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
 
@@ -19,6 +20,28 @@ export interface SavedStates {
   readonly story: RunDescription;
   /** Forks of its run, the earliest first. */
   readonly states: readonly ZabRun[];
+  readonly routines?: readonly Routine[];
+  /** The run is sound at its last state, and has a violation after it. */
+  readonly endsInViolation?: boolean;
+  /** Of the last change that had to be played from time 0, at the time of the last state. */
+  ofChange?: { readonly story: RunDescription; readonly state: ZabRun };
+}
+
+/** A stretch of the run that is calm, and in which no step happens but a repeated request. */
+export interface Routine {
+  readonly fromEvent: number;
+  readonly end: ZabRun;
+}
+
+/** No disk has failed, no step is waiting, and each running server serves. A fix that begins here finds nothing half done. */
+export function isCalm({ world, waits }: ZabRun): boolean {
+  const serving = servingServers(world.states());
+  return (
+    waits.length === 0 &&
+    world.failedDisks.length === 0 &&
+    serving.length > 0 &&
+    world.servers.every((id) => serving.includes(id) || !world.isUp(id))
+  );
 }
 
 /** A spread copies it. Digests, comparisons and files do not see it. */
@@ -46,11 +69,43 @@ export function withSaved(story: RunDescription, saved: SavedStates | undefined)
 /** The time of the last state; 0 without any. */
 export const savedUs = (story: RunDescription): number => savedOf(story)?.states.at(-1)?.world.nowUs ?? 0;
 
+/** The events before the last state, which a replay need not play. */
+export const savedEvents = (story: RunDescription): number =>
+  savedOf(story)?.states.at(-1)?.world.eventCount ?? 0;
+
 /** As `beginRun`, for a run of which only the end matters. Its events and rows have the numbers that they would have from time 0. */
 export function beginOrResume(story: RunDescription, parts: RunParts = {}): ZabRun {
   const saved = savedOf(story);
-  const state = saved && stateFor(story, saved, parts);
-  if (state === undefined) return beginRun({ run: story }, parts);
+  if (saved === undefined || !isPlain(parts)) return beginRun({ run: story }, parts);
+  const state = stateFor(story, saved);
+  if (state !== undefined && watchesAll(state, parts)) return resumed(state, story, parts);
+  const { ofChange } = saved;
+  if (ofChange && watchesAll(ofChange.state, parts) && differsAtMostInSeed(story, ofChange.story))
+    return resumed(ofChange.state, { ...story, steps: ofChange.story.steps }, parts);
+  return beginRun({ run: story }, parts);
+}
+
+/** Is called while a story is played. If no saved state allows its change, it gets one of its own, at which its other seeds begin. */
+export function saveChange(story: RunDescription, run: ZabRun, parts: RunParts): void {
+  const saved = savedOf(story);
+  // Any other failure may have its cause before the last state, where other delays would not reach it.
+  if (saved?.endsInViolation !== true || run.resumedAt > 0 || run.world.nowUs !== savedUs(story)) return;
+  const isChanged = !differsAtMostInSeed({ ...story, untilUs: saved.story.untilUs }, saved.story);
+  if (isChanged && isPlain(parts) && run.breachCount === 0 && isCalm(run))
+    saved.ofChange = { story, state: run.fork() };
+}
+
+const isPlain = ({ keepsDecisions, given, anchors }: RunParts): boolean =>
+  (keepsDecisions ?? given ?? anchors) === undefined;
+
+const watchesAll = ({ setting }: ZabRun, parts: RunParts): boolean =>
+  propertiesOf(parts).every((property) => setting.properties.includes(property));
+
+const differsAtMostInSeed = (story: RunDescription, other: RunDescription): boolean =>
+  equalValues({ ...story, seed: null }, { ...other, seed: null });
+
+/** @returns A run of the story that goes on from a state. */
+export function resumed(state: ZabRun, story: RunDescription, parts: RunParts): ZabRun {
   const { variants, rules } = configurationOf(story.ensemble);
   const adapt = (process: ZabProcess): void => {
     if (process.kind !== 'server') return;
@@ -81,16 +136,9 @@ const fixedPartOf = ({ ensemble, ...story }: RunDescription): object => ({
 
 const bugsOf = ({ ensemble }: RunDescription): unknown => [ensemble.bugs, ensemble.variants, ensemble.rules];
 
-function stateFor(
-  story: RunDescription,
-  { story: own, states }: SavedStates,
-  parts: RunParts,
-): ZabRun | undefined {
-  const watched = states[0]?.setting.properties ?? [];
+function stateFor(story: RunDescription, { story: own, states }: SavedStates): ZabRun | undefined {
   const isOtherwiseSame = equalValues(bugsOf(story), bugsOf(own)) && story.steps === own.steps;
   const isPossible =
-    (parts.keepsDecisions ?? parts.given ?? parts.anchors) === undefined &&
-    propertiesOf(parts).every((property) => watched.includes(property)) &&
     equalValues(fixedPartOf(story), fixedPartOf(own)) &&
     Object.keys(own.ensemble.rules ?? {}).every((rule) => rule in (story.ensemble.rules ?? {})) &&
     // Other delays test a change, and begin with it. Without a change, they test the whole run.

@@ -1,7 +1,6 @@
 /** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/decisions/0080-the-safety-argument.md). */
 import type { HarmFacts, HarmSeen, LostWrite, SplitBrain } from '../../scenarios/run/harm/harm.ts';
-import type { ZabRun } from '../../scenarios/run/runWith.ts';
-import { type Past, recordPast } from './past.ts';
+import type { Past } from './past.ts';
 import { inTree } from './places.ts';
 import { oneLeader, sharedBy, withoutSharedServer } from './quorums.ts';
 import { replayed, sameData } from './sameData.ts';
@@ -11,10 +10,11 @@ import { commitOf, isReconfig, type Term, termAt, termsOf } from './terms.ts';
 
 const STATEMENTS_MAX = 8;
 
-/** @param begin - Creates the run that does these harms. @returns That of the first harm to data in which a step is false. */
-export function argumentOf(begin: () => ZabRun, harms: readonly HarmSeen[]): Argument {
+/** @param pastOf - The run up to a harm; null if that is too long. @returns That of the first harm to data in which a step is false. */
+export function argumentOf(pastOf: (harm: HarmSeen) => Past | null, harms: readonly HarmSeen[]): Argument {
   for (const harm of harms.filter(({ name }) => name !== 'outage')) {
-    const argument = argumentFor(recordPast(begin(), harm.atUs, Math.max(...harm.rows)), harm);
+    const past = pastOf(harm);
+    const argument = past === null ? [] : argumentFor(past, harm);
     if (argument.length > 0) return argument;
   }
   return [];

@@ -13,6 +13,7 @@ import {
   type Zxid,
 } from '../../model/index.ts';
 import { pendingOf } from '../../model/server/roles/reconfigState.ts';
+import { readRows } from '../../scenarios/run/routines.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { groupBy } from '../../sim/data/groupBy.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
@@ -129,19 +130,28 @@ export class Past {
   }
 }
 
-/** Plays a run from its beginning until it has the row `lastRow`, or until `untilUs`. */
-export function recordPast(run: ZabRun, untilUs: number, lastRow = Number.POSITIVE_INFINITY): Past {
-  const { world } = run;
+/** Creates a run with a trace, and calls `onRows` for what it has traced so far. */
+type TracedStart = (onRows: (run: ZabRun) => void) => ZabRun;
+
+/** Plays a run until it has the row `lastRow`, or until `untilUs`. @param start - A run at time 0, or what takes one further. */
+export function recordPast(
+  start: ZabRun | TracedStart,
+  untilUs: number,
+  lastRow = Number.POSITIVE_INFINITY,
+): Past {
   const rows: TraceRow[] = [];
-  const trace = new Trace();
-  world.trace = trace;
-  const frames = new Map(world.servers.map((id): [ProcessId, Frame[]] => [id, []]));
+  const frames = new Map<ProcessId, Frame[]>();
   const booted = new Set<ProcessId>();
-  const note = (from: number): void => {
-    for (let row = trace.row(rows.length); row !== undefined; row = trace.row(rows.length)) {
-      rows.push(row);
-      if (row.kind === 'diskLoaded') booted.add(row.node);
-      else if (row.kind === 'start') booted.delete(row.node);
+  const note = (run: ZabRun): void => {
+    const { world } = run;
+    const first = Math.max(rows.length, world.trace?.firstRow ?? 0);
+    const from = frames.size === 0 ? -1 : first;
+    if (from < 0) for (const id of world.servers) frames.set(id, []);
+    readRows(run, rows);
+    for (let index = first; index < rows.length; index++) {
+      const { kind, node } = rows[index] as TraceRow;
+      if (kind === 'diskLoaded') booted.add(node);
+      else if (kind === 'start') booted.delete(node);
     }
     for (const [id, own] of frames) {
       const last = own.at(-1);
@@ -152,9 +162,11 @@ export function recordPast(run: ZabRun, untilUs: number, lastRow = Number.POSITI
         own.push({ from, to: rows.length, memory, contents, durable });
     }
   };
-  note(-1);
+  const run = typeof start === 'function' ? start(note) : start;
+  if (run === start) run.world.trace = new Trace();
+  note(run);
   unlessThrown(AssertionError, () => {
-    while (rows.length <= lastRow && run.step(untilUs)) note(rows.length);
+    while (rows.length <= lastRow && run.step(untilUs)) note(run);
   });
   return new Past(rows, frames);
 }

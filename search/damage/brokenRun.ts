@@ -49,13 +49,15 @@ export function brokenRunOf(found: FoundStory, property?: string): BrokenRun | n
 
 /** @returns The bug of its release that makes the run fail, or null. */
 export function knownBugOf(
-  { shrinkable, failure }: Pick<BrokenRun, 'shrinkable' | 'failure'>,
+  broken: Pick<BrokenRun, 'shrinkable' | 'failure'> & Partial<Pick<BrokenRun, 'story' | 'resolved'>>,
   budget = budgetOfBlame(),
 ): KnownBug | null {
-  const story = failure.own === true ? null : shrinkable();
-  return story === null
-    ? null
-    : knownBugWithin(budget, forBlame(resolveScenario(story).run, failure), failure.property);
+  const { failure } = broken;
+  const story = failure.own === true ? null : broken.shrinkable();
+  if (story === null) return null;
+  // The report shares the saved states of the same run.
+  const { run } = (story === broken.story ? broken.resolved : undefined) ?? resolveScenario(story);
+  return knownBugWithin(budget, forBlame(run, failure), failure.property);
 }
 
 /** @returns The same for a capsule that has been replayed; null if it no longer fails. */

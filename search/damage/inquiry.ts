@@ -18,8 +18,7 @@ import {
 } from '../../scenarios/run/knownBug.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { type Fidelity, fidelityOf, releaseNeeded } from '../../scenarios/run/real/fidelity.ts';
-import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
-import { beginRun } from '../../scenarios/run/run.ts';
+import { savedEvents } from '../../scenarios/run/savedStates.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -27,7 +26,7 @@ import type { ResolvedScenario, RunDescription } from '../../scenarios/story/res
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
-import { argumentOf } from '../argument/argument.ts';
+import { argumentIn } from './harmArgument.ts';
 import type { Argument } from '../argument/step.ts';
 import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
@@ -111,7 +110,7 @@ export interface Asked {
 export const isBuiltIn = ({ own, property }: Failure): boolean =>
   property === LEADERLESS || (own !== true && [ASSERTION, ...propertyNames].includes(property));
 
-/** Longer runs are not repeated to find the event in which a bug acts, or the settings that it needs. */
+/** Longer replays are not repeated to find the event in which a bug acts, or the settings that it needs. */
 const EVENTS_REPEATED_MAX = 50_000;
 
 export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Asked = {}): Inquiry {
@@ -122,14 +121,14 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     return { ...rest, harms: null, explanation: { ...explanation, servers: values } };
   }
   const { begin, depth = 'all', isBrief = false, judgement } = asked;
-  const isPlayable =
-    failure.event <= EVENTS_MAX && (begin === undefined || isSameAlone(scenario.run, failure));
-  const run =
-    isPlayable && depth !== 'causes' && isBuiltIn(failure) ? forBlame(scenario.run, failure) : scenario.run;
+  const saved = depth !== 'causes' && isBuiltIn(failure) ? forBlame(scenario.run, failure) : scenario.run;
+  const isInReach = failure.event - savedEvents(saved) <= EVENTS_MAX;
+  const isPlayable = isInReach && (begin === undefined || isSameAlone(saved, failure));
+  const run = isPlayable ? saved : scenario.run;
   const seen = isPlayable
     ? harmsAsJudged(harmsFor({ ...scenario, run }, failure, asked.harm), judgement)
     : null;
-  const argument = argumentOf(() => beginRun(scenario, UNWATCHED), seen ?? []);
+  const argument = argumentIn(run, seen ?? []);
   const isTried = isPlayable && depth !== 'causes';
   const violation = isTried && isBuiltIn(failure) ? failure : null;
   const ofHarms = isTried ? (seen ?? []).map((one) => failureOfHarm(run, one)) : [];
@@ -142,7 +141,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const found = mistakeFor(run, seen ?? [], effects, budget, asked.knownBug);
   const { mistake, cures } = judgement ? mistakeAsJudged(found, judgement, run) : found;
   const ending = worst && endingAfter(run, worst);
-  const retraced = traceToBreach(scenario, failure, begin);
+  const retraced = traceToBreach({ run }, failure, begin);
   const servers = seen?.[0]
     ? suspectsOf(seen[0]).servers
     : retraced.breach.flatMap((row) => retraced.rows[row]?.node ?? []);
@@ -150,7 +149,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     mistake === null || worst === null || ending === null || worst.event > EVENTS_REPEATED_MAX
       ? null
       : firstBugEvent(mistake, ending, worst, servers);
-  const isWhole = depth === 'all' && worst !== null && worst.event <= EVENTS_REPEATED_MAX;
+  const isWhole = depth === 'all' && worst !== null && worst.event - savedEvents(run) <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
   const faults = mistake === null && worst !== null ? verbsBehind(run, worst.property, budget) : [];
   const isHarmless =
@@ -176,10 +175,10 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     goesAwayWithout: procedure === null ? cures : [],
     needs,
     real:
-      isWhole && violation !== null
+      isWhole && violation !== null && worst.event <= EVENTS_REPEATED_MAX
         ? { ...fidelityOf(run, worst, asked.story), ...(mistake?.known && releaseNeeded(run, worst)) }
         : null,
-    budgetRanOut: budget.hasRunOut === true || (depth !== 'causes' && failure.event > EVENTS_MAX),
+    budgetRanOut: budget.hasRunOut === true || (depth !== 'causes' && !isInReach),
     explanation: explainUpTo(scenario, failure, retraced, {
       harms: seen ?? [],
       argument,

@@ -1,8 +1,7 @@
 /** The bugs behind a failure or its harms, as a report names them. */
 import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
-import { beginRun } from '../../scenarios/run/run.ts';
-import { argumentOf } from '../argument/argument.ts';
+import { argumentIn } from './harmArgument.ts';
 import {
   type Blamed,
   budgetOfBlame,
@@ -10,14 +9,16 @@ import {
   bugsToBlame,
   confirmed,
   type Effects,
+  forBlame,
   knownOf,
   namesOf,
   verbsBehind,
   withFixOf,
 } from '../../scenarios/run/knownBug.ts';
+import { savedEvents } from '../../scenarios/run/savedStates.ts';
 import { breaksAny } from '../../scenarios/run/symptoms.ts';
 import { playStory } from '../../scenarios/run/play.ts';
-import { checkingOnly, UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
+import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { switchedOff, variantsIn } from '../../scenarios/story/resolve/fixes.ts';
@@ -37,8 +38,12 @@ export interface Mistake {
   readonly ofViolation?: readonly string[];
 }
 
-/** Longer runs are not played again and again. */
+/** Longer replays are not played again and again. */
 export const EVENTS_MAX = 300_000;
+
+/** @returns Whether a replay of the story gets to its failure, from time 0 or from a saved state. */
+export const isWithinReach = (run: RunDescription, failure: Failure): boolean =>
+  failure.event <= EVENTS_MAX || failure.event - savedEvents(forBlame(run, failure)) <= EVENTS_MAX;
 
 /** @returns Null if no bug is behind them, or if a fault of a disk causes one of them without any bug of the release. */
 export function suspectsFor(run: RunDescription, effects: Effects, budget: Budget): Blamed | null {
@@ -76,7 +81,7 @@ export function knownBugsOfHarm(run: RunDescription, name: HarmName): readonly s
   const harms = harmsOf({ run }, { eventsMax: EVENTS_MAX }).filter((one) => one.name === name);
   if (harms[0] === undefined) return [];
   const { property, atUs } = failureOfHarm(run, harms[0]);
-  const step = argumentOf(() => beginRun({ run }, UNWATCHED), harms).at(-1)?.fails;
+  const step = argumentIn(run, harms).at(-1)?.fails;
   const [effects, budget] = [{ names: [property], atUs, step }, budgetOfBlame()];
   const found = suspectsFor(run, effects, budget);
   const blamed = found && confirmed(found, run, effects, budget);

@@ -7,6 +7,7 @@ import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { type Budget, experiment, failing, type Replay } from '../../scenarios/run/experiment.ts';
+import { savedEvents } from '../../scenarios/run/savedStates.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { duration } from '../../scenarios/text/format.ts';
@@ -66,8 +67,9 @@ export function neededSettings(
   const seeds = proof === 'once' ? [] : OTHER_SEEDS;
   const passes = (change: (story: RunDescription) => RunDescription): boolean =>
     checks.every((options) => {
+      // No saved state has another setting, so the replay first needs the events before the last one.
       const replay: Replay<RunDescription> = (story, left) =>
-        failing(options)(story, Math.min(left, eventsMax));
+        failing(options)(story, Math.min(left + savedEvents(story), eventsMax));
       return experiment(run, change, { replay, budget, seeds }) === 'gone';
     });
   /** With longer timeouts, the steps of the story may have to be later, too. */

@@ -106,7 +106,7 @@ export function explainUpTo(
     servers: serverValuesOf(scenario, failure, retraced.run),
     ...(reach.headline && !isOwn(failure) && 'guard' in retraced.values && { guard: reach.headline }),
   };
-  const rows = harms.length === 0 ? retraced.rows : traceOn(retraced.run, harms);
+  const rows = harms.length === 0 ? retraced.rows : traceOn(retraced, harms);
   const lines = new Map([...narrateAll(scenario, rows)].map((line) => [line.row, line]));
   const found = bugEvent && bugLinesOf(scenario, rows, lines.values(), bugEvent);
   // Lines may differ only in values that their words do not show.

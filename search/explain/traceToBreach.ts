@@ -3,10 +3,13 @@ import { AssertionError, Trace, type TraceRow } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import { gapsBefore, readRows, traceAcross } from '../../scenarios/run/routines.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { throws } from '../../sim/data/thrown.ts';
 
 export interface PathToBreach {
+  /** Those of the routines of a story with saved states are `LEFT_OUT`. */
   readonly rows: readonly TraceRow[];
   /** Rows that show the breach, ascending; empty when only the end of the run shows it. */
   readonly breach: readonly number[];
@@ -24,24 +27,38 @@ export function traceToBreach(
   failure: Failure,
   begin: () => ZabRun = () => beginRun(scenario),
 ): PathToBreach {
-  const run = begin();
-  const trace = new Trace();
-  run.world.trace = trace;
+  const rows: TraceRow[] = [];
+  const run = beyondRoutines(scenario, failure, rows) ?? begin();
+  run.world.trace ??= new Trace();
   const isFound = !throws(AssertionError, () => stepTo(run, scenario.run.untilUs, failure));
   const finding = (isFound ? foundIn(run, failure.property)?.finding : null) ?? failure.finding;
-  const rows = [...trace.rows()];
+  readRows(run, rows);
   const shown = (finding?.rows ?? []).filter((row) => row >= 0 && row < rows.length);
   const breach = [...new Set(shown)].sort((a, b) => a - b);
   return { rows, breach, values: failure.finding?.values ?? finding?.values ?? {}, run };
 }
 
+/** @param rows - Gets the rows so far. @returns Null if the story has no routine before its failure. */
+function beyondRoutines(
+  scenario: Pick<ResolvedScenario, 'run'>,
+  { property, event }: Failure,
+  rows: TraceRow[],
+): ZabRun | null {
+  const gaps = gapsBefore(scenario.run, event);
+  if (gaps.length === 0) return null;
+  const wanted = foundIn(playStory(scenario, { property }).run, property)?.finding.rows ?? [];
+  return traceAcross(scenario.run, { parts: {}, gaps, wanted, onRows: (run) => readRows(run, rows) });
+}
+
 /** Continues a run of `traceToBreach` up to the last of these moments. @returns All its rows. */
 export function traceOn(
-  run: ZabRun,
+  { run, rows }: PathToBreach,
   moments: readonly Pick<Failure, 'event' | 'atUs'>[],
 ): readonly TraceRow[] {
   for (const { event, atUs } of moments) while (run.world.eventCount < event && run.step(atUs));
-  return [...(run.world.trace?.rows() ?? [])];
+  const all = [...rows];
+  readRows(run, all);
+  return all;
 }
 
 /** Stops where the property broke, or at the end if this is another run. */

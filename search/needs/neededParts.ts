@@ -16,6 +16,8 @@ import { expiryIn, playedUntil, quorumAt, refusalsIn, type RunFact, stepText } f
 import { groupBy } from '../../sim/data/groupBy.ts';
 import { originOf } from '../../scenarios/story/origin.ts';
 import { isProcedure, withProcedureEnd } from '../../scenarios/run/steadyEnd.ts';
+import { savedEvents, savedOf, withSaved } from '../../scenarios/run/savedStates.ts';
+import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 
 export type Trial = readonly [part: string, without: (story: Scenario) => Scenario];
 export type Judge = Replay<Scenario, Replayed | Promise<Replayed>>;
@@ -37,9 +39,11 @@ export interface Needs {
   readonly budgetRanOut: boolean;
 }
 
-/** A story whose steps, times its events, are more is not tried at all. */
+/** A story whose steps, times its events, are more is tried only from saved states. */
 const EVENTS_MAX = 600_000;
 export const TRIAL_EVENTS_MAX = 100_000;
+/** All replays of such a story get the events of so many runs. */
+const RUNS_OF_LONG = 4;
 const [OTHER_SEED, ...MORE_SEEDS] = ['a', 'b', 'c', 'd'] as const;
 const LONG_ELECTION_US = 20_000_000;
 /** A `zoo.cfg` must have these, so they get the values of ZooKeeper's sample file. */
@@ -135,6 +139,8 @@ function withoutFaults(story: Scenario, andLater: boolean): readonly Trial[] {
 
 interface Means {
   readonly replay: Judge;
+  /** The story with the saved states at which `replay` begins. */
+  readonly saved?: RunDescription | undefined;
   readonly failsAtUs?: number;
   /** Proposes a setting against any problem of a story, or only against a loss of data. */
   readonly settingFor?: (story: Scenario, problems: 'any' | 'ofData') => readonly Trial[];
@@ -146,13 +152,18 @@ const NO_NEEDS = { bug: null, settings: [], odd: null, remedy: null, steps: [], 
 export async function neededParts(
   given: Scenario,
   events: number,
-  { replay, settingFor, failsAtUs = Infinity }: Means,
+  { replay, saved, settingFor, failsAtUs = Infinity }: Means,
 ): Promise<Needs | null> {
-  if (events * given.steps.length > EVENTS_MAX) return { ...NO_NEEDS, budgetRanOut: true };
-  const { run } = withProcedureEnd(resolveScenario(given));
+  const isLong = events * given.steps.length > EVENTS_MAX;
+  const hasStates = saved !== undefined && savedEvents(saved) > 0;
+  if (isLong && !hasStates) return { ...NO_NEEDS, budgetRanOut: true };
+  const run = withSaved(withProcedureEnd(resolveScenario(given)).run, saved && savedOf(saved));
   // Each change gives a procedure another end.
   const story = isProcedure(given) ? given : { ...given, until: duration(run.untilUs) };
-  const budget: Budget = { events: 3 * EVENTS_MAX, ofOneReplay: TRIAL_EVENTS_MAX };
+  const budget: Budget = {
+    events: isLong ? RUNS_OF_LONG * events : 3 * EVENTS_MAX,
+    ofOneReplay: Math.max(TRIAL_EVENTS_MAX, hasStates ? 2 * events : 0),
+  };
   const helps = async (change: Trial[1], seeds: readonly string[] = []): Promise<boolean> =>
     isValid(change(story)) && (await experiment(story, change, { replay, budget, seeds })) === 'gone';
   async function passing(trials: readonly Trial[]): Promise<readonly string[]> {
@@ -167,6 +178,8 @@ export async function neededParts(
     return parts;
   }
   if (await helps((one) => one)) return null;
+  // A long story has events for few replays, and those without a step are the shortest.
+  const early = isLong ? await passing(withoutFaults(story, false)) : null;
   const settings = await passing(withoutSettings(story));
   const [odd = null] = await passing(withSameServers(story));
   // What happens after a failure does not explain it.
@@ -179,9 +192,11 @@ export async function neededParts(
   const isSlow = longest !== undefined && lengthOf(longest) - longest.withoutQuorumUs >= LONG_ELECTION_US;
   const refusals = refusalsIn(whole);
   const problems = isSlow || refusals.length > 0 ? 'any' : 'ofData';
-  const proposed = settings.length > 0 ? [] : settingFor?.(withoutExpectations(story), problems);
+  // The search for a setting plays the story several times from time 0.
+  const isTooLong = settings.length === 0 && events > TRIAL_EVENTS_MAX;
+  const proposed = settings.length > 0 || isTooLong ? [] : settingFor?.(withoutExpectations(story), problems);
   const [remedy = null] = await passing(proposed ?? []);
-  const steps = await passing(withoutFaults(story, false));
+  const steps = early ?? (await passing(withoutFaults(story, false)));
   const from = steps.length > 0 ? null : ((await passing(withoutFaults(story, true))).at(-1) ?? null);
   const fixing = (bug: string): Trial => [bug, (one) => withFixed(one, [bug])];
   const suspects = [...fixesIn(run), ...openBugsIn(run)];
@@ -190,6 +205,11 @@ export async function neededParts(
   // Slow links matter if a quorum needs a distant voter.
   const isOfLinks = settings.some((one) => keyOf(one) === 'network');
   const quorumUs = longest?.withoutQuorumUs ? longest.fromUs : isOfLinks ? endUs : null;
-  const facts = [...refusals, ...expiryIn(story), ...(quorumUs === null ? [] : quorumAt(story, quorumUs))];
-  return { bug, settings, odd, remedy, steps, from, facts, budgetRanOut: budget.hasRunOut === true };
+  const facts = [
+    ...refusals,
+    ...expiryIn(story),
+    ...(quorumUs === null ? [] : quorumAt(story, quorumUs, savedOf(run))),
+  ];
+  const budgetRanOut = budget.hasRunOut === true || (isTooLong && settingFor !== undefined);
+  return { bug, settings, odd, remedy, steps, from, facts, budgetRanOut };
 }

@@ -7,6 +7,7 @@ import { chronicleOf } from '../../scenarios/run/chronicle.ts';
 import { runningAt } from '../../scenarios/run/outages/service.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
+import { type SavedStates, withSaved } from '../../scenarios/run/savedStates.ts';
 import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
@@ -43,9 +44,9 @@ export function refusalsIn(played: ReturnType<typeof playedUntil>) {
 }
 
 /** @returns Who had a vote at this time, and the changes of members until then. */
-export function quorumAt(story: Scenario, atUs: number) {
+export function quorumAt(story: Scenario, atUs: number, saved?: SavedStates) {
   const { run, asked } = resolveScenario(story);
-  const played = playedUntil(run, atUs);
+  const played = playedUntil(withSaved(run, saved), atUs);
   const servers = played.world.ids.flatMap((id) => serverAt(played.world.states(), id) ?? []);
   const quorum = servers
     .map(({ config }) => config.membership)

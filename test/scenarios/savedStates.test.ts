@@ -2,11 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { playStory, readStory, resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
-import { judgeAlone, judgeChangesOf } from '../../scenarios/run/judge.ts';
+import { forJudging, judgeAlone, judgeChangesOf } from '../../scenarios/run/judge.ts';
 import { budgetOfBlame, forBlame } from '../../scenarios/run/knownBug.ts';
 import { withOpenBugs } from '../../scenarios/run/openBugs.ts';
 import { savedUs } from '../../scenarios/run/savedStates.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { argumentIn } from '../../search/damage/harmArgument.ts';
+import { traceToBreach } from '../../search/explain/traceToBreach.ts';
+import { LEFT_OUT } from '../../sim/trace.ts';
+import { withEnsemble } from '../../scenarios/story/parts.ts';
 import { mistakeOf, suspectsFor } from '../../search/damage/mistake.ts';
 import { LOOKOUT_MASK, setLookout } from '../../sim/lookout.ts';
 import { failingBugs, pathOfFailure } from '../../tools/generate/pins/storedFailures.ts';
@@ -69,13 +74,56 @@ it('judges a story without one of its steps as a run from time 0 does', () => {
     'until: 60s\nexpect: [{ outage: { atMost: 10s } }]',
   );
   const { events } = judgeAlone(story, Infinity);
-  const judge = judgeChangesOf(story, events);
+  const judge = judgeChangesOf(forJudging(story, events));
   for (const gone of [-1, 1, 2, 3]) {
     const changed = { ...story, steps: story.steps.filter((_, index) => index !== gone) };
     const [resumed, whole] = [judge(changed, Infinity), judgeAlone(changed, Infinity)];
     expect(resumed.fails).toBe(whole.fails);
     expect(resumed.events < whole.events).toBe(gone !== 1);
   }
+});
+
+it('plays a changed setting from time 0 once, and its other seeds from a state before the violation', () => {
+  const eventsOfOtherSeed = (story: Scenario, passing: Scenario): number => {
+    const { events } = judgeAlone(story, Infinity);
+    const judge = judgeChangesOf(forJudging(story, events));
+    expect(judge(passing, Infinity)).toEqual(judgeAlone(passing, Infinity));
+    return judge({ ...passing, seed: 'a' }, Infinity).events / events;
+  };
+  const outage = storyOf(
+    '  - { at: 25s, powerOff: all }\n  - { at: 27s, start: all }',
+    'until: 30s\nexpect: [{ outage: { atMost: 1s } }]',
+  );
+  expect(eventsOfOtherSeed(withEnsemble(outage, { forceSync: false }), outage)).toBeLessThan(0.25);
+  // What an expectation has found may lie before the last state.
+  expect(eventsOfOtherSeed(outage, withEnsemble(outage, { snapCount: 100 }))).toBeGreaterThan(0.75);
+});
+
+it.each([
+  ['after its routine', '1s', 600],
+  ['within its routine', '27s', 1_200],
+])('argues about a write %s as with the whole trace', (_, at, count) => {
+  const { run } = resolveScenario(
+    readStory(`zablab: 3
+ensemble: { servers: 3, forceSync: false }
+steps:
+  - { at: 0s, start: all }
+  - { at: ${at}, write: { through: 3, path: /p, value: a, count: ${count}, window: 1 } }
+  - { at: 45s, write: { through: 3, path: /x, value: '1' } }
+  - { at: 45.1s, powerOff: all }
+  - { at: 47s, start: all }
+until: 50s`).scenario,
+  );
+  const failure = given(playStory({ run }).failure);
+  const saved = forBlame(run, failure);
+  const harms = harmsOf({ run: saved });
+  const argument = argumentIn(run, harms);
+  expect(argument.at(-1)?.fails).toBeDefined();
+  expect(argumentIn(saved, harms)).toEqual(argument);
+  const [whole, short] = [traceToBreach({ run }, failure), traceToBreach({ run: saved }, failure)];
+  expect(short.rows.filter((row) => row === LEFT_OUT).length).toBeGreaterThan(whole.rows.length / 5);
+  expect(short.rows.length).toBe(whole.rows.length);
+  expect(short.breach.map((row) => short.rows[row])).toEqual(whole.breach.map((row) => whole.rows[row]));
 });
 
 /** All but the first starts come so many ticks later, in which the servers only ping. */

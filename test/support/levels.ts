@@ -88,6 +88,7 @@ export const NIGHTLY = [
   'search/campaign',
   'search/claims',
   'search/explore/explore',
+  'search/longFailure',
   'search/reports',
   'supervision',
   'viz/failures',

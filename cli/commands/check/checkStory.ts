@@ -9,7 +9,6 @@ import {
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
 import { withKnownBugs, withOpenBugs } from '../../../scenarios/run/openBugs.ts';
-import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import type { RunResult } from '../../../scenarios/run/runResult.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import {
@@ -40,7 +39,7 @@ import { acceptedEntry, namedBugs, withFixed } from '../../../search/subjects/ac
 import { judgedTexts } from '../../output/report/judgedRuns.ts';
 import { withCause } from './withCause.ts';
 import { runMessage } from '../../output/runTexts.ts';
-import type { Failure } from '../../../scenarios/run/failure.ts';
+import { breachesOf, type Failure, failureOf } from '../../../scenarios/run/failure.ts';
 import { beforeAssertion } from '../../stories/assertion.ts';
 import { assumedTexts, testedText } from '../../output/releaseText.ts';
 import { AS_WRITTEN, resultOf } from '../../../scenarios/run/run.ts';
@@ -130,8 +129,7 @@ export function storyCandidate(
               (isProcedure(open.scenario) ? open : prepared).scenario,
               isSearched ? (asked ?? []) : null,
               context,
-              // A replay ends at its first violation.
-              byResult(result.properties).violated.length === 0 ? result.events : undefined,
+              { run: prepared.resolved.run, events: result.events, violation: played.violation },
             )
           : record;
       // The owner of a job cannot act on a warning about a built-in story that passes.
@@ -226,6 +224,8 @@ async function runOnce(
   readonly prepared: PreparedRun;
   readonly result: RunResult;
   readonly failure?: Failure;
+  /** The first one that the story does not expect. */
+  readonly violation: Failure | null;
 } | null> {
   const run = open.begin(AS_WRITTEN);
   const onSlice = (): void => told && tellViolation(told.shown, open.resolved.run, run, told.context);
@@ -236,13 +236,14 @@ async function runOnce(
     prepared = withEndOfRun(open, run);
     run.advance(prepared.resolved.run.untilUs);
   } catch (error) {
-    return { prepared, ...beforeAssertion(error, prepared, run) };
+    return { prepared, violation: null, ...beforeAssertion(error, prepared, run) };
   }
   const { resolved } = prepared;
   const whole = resultOf(resolved, run);
   onSlice();
   if (told) tellResult(told.shown, whole, told.context);
-  if (run.isCutShort) return { prepared, result: whole };
-  if (!whole.isOk) return { prepared, result: withOpenBugs(resolved, whole) };
-  return { prepared, result: namesExpected ? withKnownBugs(resolved, whole) : whole };
+  const violation = failureOf(run, undefined, breachesOf(resolved.run));
+  if (run.isCutShort) return { prepared, violation, result: whole };
+  if (!whole.isOk) return { prepared, violation, result: withOpenBugs(resolved, whole) };
+  return { prepared, violation, result: namesExpected ? withKnownBugs(resolved, whole) : whole };
 }

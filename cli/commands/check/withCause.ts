@@ -2,26 +2,38 @@
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { bugTexts } from '../../output/report/inquiry.ts';
 import type { Judged } from '../../output/report/record.ts';
-import { judgeAlone, judgeChangesOf } from '../../../scenarios/run/judge.ts';
+import { forJudging, judgeAlone, judgeChangesOf } from '../../../scenarios/run/judge.ts';
 import { TRIAL_EVENTS_MAX } from '../../../search/needs/neededParts.ts';
 import { conditionOf } from '../../search/condition.ts';
 import type { Context } from '../../terminal/context.ts';
 import { withOtherDelays } from '../../../search/subjects/expectations.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
+import type { Failure } from '../../../scenarios/run/failure.ts';
+import { forBlame } from '../../../scenarios/run/knownBug.ts';
+import type { RunDescription } from '../../../scenarios/story/resolve/resolved.ts';
 
-/** @param accepted - By the command; null if that takes no `--accept`. @param known - The events of its run, if it has been played. */
+interface PlayedStory {
+  readonly run: RunDescription;
+  readonly events: number;
+  /** The first one that the story does not expect. A replay ends there. */
+  readonly violation: Failure | null;
+}
+
+/** @param accepted - By the command; null if that takes no `--accept`. */
 export async function withCause(
   record: Judged,
   story: Scenario,
   accepted: readonly string[] | null,
   context: Context,
-  known?: number,
+  played?: PlayedStory,
 ): Promise<Judged> {
   const [first, ...others] = record.failures;
   if (first === undefined) return record;
   const condition = () => {
-    const event = known ?? judgeAlone(story, TRIAL_EVENTS_MAX).events;
-    return conditionOf(story, { event, atUs: first.atUs }, judgeChangesOf(story, event), context);
+    const event = played?.violation?.event ?? played?.events ?? judgeAlone(story, TRIAL_EVENTS_MAX).events;
+    // Blame has already saved the states before a violation.
+    const saved = played?.violation ? forBlame(played.run, played.violation) : forJudging(story, event);
+    return conditionOf(story, { event, atUs: first.atUs, saved }, judgeChangesOf(saved), context);
   };
   const { toAccept, ...needs } = bugTexts(first, context).length > 0 ? {} : await condition();
   const bugs = toAccept?.bugs ?? first.inquiry?.mistake?.known?.names;

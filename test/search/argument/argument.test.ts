@@ -13,7 +13,7 @@ import {
 import { stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { safetySteps } from '../../../model/safetySteps.ts';
 import { harmsOf } from '../../../scenarios/run/harm/harmsOf.ts';
-import { argumentOf } from '../../../search/argument/argument.ts';
+import { argumentIn } from '../../../search/damage/harmArgument.ts';
 import { recordPast } from '../../../search/argument/past.ts';
 import { commitOf, termsOf } from '../../../search/argument/terms.ts';
 import type { Argument, Statement } from '../../../search/argument/step.ts';
@@ -102,7 +102,7 @@ describe('the false step', () => {
 
   it('does not say that a disk that has lied had the transaction', () => {
     const scenario = scenarioOf('lying-disk');
-    const argument = argumentOf(() => beginRun(scenario), harmsOf(scenario));
+    const argument = argumentIn(scenario.run, harmsOf(scenario));
     expect(textsOf(argument).join(' ')).toMatch(/both\s+quorums\. ZAB assumes/);
   });
 
@@ -122,7 +122,7 @@ describe('the false step', () => {
   it('is not guessed for a harm that the run does not have', () => {
     const harms = harmsOf(scenarioOf('vote-ignores-zxid'));
     const sound = resolveScenario({ ...given(storyNamed('vote-ignores-zxid')), ensemble: { servers: 3 } });
-    expect(argumentOf(() => beginRun(sound), harms)).toEqual([]);
+    expect(argumentIn(sound.run, harms)).toEqual([]);
   });
 });
 
@@ -131,7 +131,7 @@ it.each(oneIn(8, [...stories.filter(({ breaks }) => breaks).map(({ name }) => na
   (name) => {
     const scenario = scenarioOf(name);
     const harms = harmsOf(scenario, { eventsMax: 20_000 }).filter((harm) => harm.name !== 'outage');
-    const all = harms.map((harm) => textsOf(statementsOf(argumentOf(() => beginRun(scenario), [harm]))));
+    const all = harms.map((harm) => textsOf(statementsOf(argumentIn(scenario.run, [harm]))));
     expect(all.filter(({ length }) => length === 0 || length > 8)).toEqual([]);
     for (const [at, texts] of all.entries()) expectTrue(scenario, given(harms[at]).atUs, texts);
   },
@@ -149,7 +149,7 @@ it('a commit counts only the servers that have sent an ACK', () => {
 it('notices a wrong value in a statement', () => {
   const scenario = scenarioOf('vote-ignores-zxid');
   const harm = given(harmsOf(scenario)[0]);
-  const texts = textsOf(statementsOf(argumentOf(() => beginRun(scenario), [harm])));
+  const texts = textsOf(statementsOf(argumentIn(scenario.run, [harm])));
   for (const text of texts) {
     const wrong = text.replace(/(\d)(\D*)$/, (_, digit, rest) => `${(Number(digit) + 3) % 10}${rest}`);
     expect(() => expectTrue(scenario, harm.atUs, [wrong]), wrong).toThrow(/expected/);

@@ -8,7 +8,10 @@ import { breachesOf, EXPECTED, type Failure } from './failure.ts';
 import { awaitOwed, isOwed } from './owed.ts';
 import { type Played, type PlayOptions, playStory } from './play.ts';
 import { resumable } from './longRuns.ts';
-import { savedOf, withSaved } from './savedStates.ts';
+import { graceEndUs, hasOutlasted } from './replays.ts';
+import type { ZabRun } from './runWith.ts';
+import { savedOf, savedUs, withSaved } from './savedStates.ts';
+import { equalValues } from '../../sim/data/equalValues.ts';
 import { experiment, type Replay, replayed } from './experiment.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { resolveScenario } from '../story/resolve/resolve.ts';
@@ -81,10 +84,25 @@ export function forJudging(story: Scenario, events: number): RunDescription {
   return resumable(own.run, failure, (run) => experiment(run, (same) => same, method));
 }
 
-/** As `judgeAlone`, for changes of one story. @param own - Replays begin at its saved states. */
+/**
+ * As `judgeAlone`, for changes of one story.
+ *
+ * @param own - Replays begin at its saved states.
+ * @param violation - Of that story. A replay stops once it has outlasted this and all faults, unless other settings may only have delayed it.
+ */
 export const judgeChangesOf =
-  (own: RunDescription): Replay<Scenario> =>
+  (own: RunDescription, violation?: Failure | null): Replay<Scenario> =>
   (changed, eventsMax) => {
-    const scenario = resolveScenario(changed);
-    return replayOf({ ...scenario, run: withSaved(scenario.run, savedOf(own)) }, eventsMax);
+    const resolved = resolveScenario(changed);
+    const scenario = { ...resolved, run: withSaved(resolved.run, savedOf(own)) };
+    if (!violation || savedUs(own) === 0 || !equalValues(scenario.run.ensemble, own.ensemble))
+      return replayOf(scenario, eventsMax);
+    const isLate = hasOutlasted(graceEndUs({ names: [violation.property], atUs: violation.atUs }, own));
+    let hasStopped = false;
+    const isOver = (run: ZabRun): boolean => {
+      hasStopped = !run.isFaultDue && isLate(run);
+      return hasStopped;
+    };
+    const judged = judgeStory(scenario, { eventsMax, isOver });
+    return replayed(judged, !hasStopped && badIn(judged.account).length > 0);
   };

@@ -13,6 +13,7 @@ import type { KnownBug } from './runResult.ts';
 import { breaksAny, isStall, likeliestLast, symptomsIn, violatedIn } from './symptoms.ts';
 import { resumable } from './longRuns.ts';
 import { type Effects, graceEndUs, showing, withGrace } from './replays.ts';
+import { savedUs } from './savedStates.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import {
   allReleasesOf,
@@ -77,7 +78,8 @@ export function knownBugWithin(
   if (openBugsIn(run).length === 0 && fixesIn(run).length === 0) return null;
   const played = play(run, property);
   if (played.isCutShort) budget.hasRunOut = true;
-  if (played.failure === null || verbsBehind(run, property, budget).length > 0) return null;
+  if (played.failure === null || verbsBehind(run, property, budget, played.failure.atUs).length > 0)
+    return null;
   const effects = { names: [property], atUs: played.failure.atUs };
   const blamed = find(run, effects, budget, { suspects: openBugsIn(run), played });
   return blamed && knownOf(blamed);
@@ -262,7 +264,12 @@ export function effectsOf({ variants }: Blamed, run: Story, { names, atUs }: Eff
  * @param property - Or a harm, as `propertyOfHarm` names it.
  * @returns The verbs of the story whose records say that they violate the property, if they do so without any bug, and if it takes them.
  */
-export function verbsBehind(run: Story, property: string, budget = budgetOfBlame()): readonly string[] {
+export function verbsBehind(
+  run: Story,
+  property: string,
+  budget = budgetOfBlame(),
+  failedUs?: number,
+): readonly string[] {
   const harm = harmNames.find((name) => propertyOfHarm(name) === property);
   const faults = [
     ...run.steps.flatMap(({ action }) => (action.do === 'fault' ? [action] : [])),
@@ -284,7 +291,10 @@ export function verbsBehind(run: Story, property: string, budget = budgetOfBlame
     step.action.do === 'fault' && isOfVerbs(step.action.fault) ? { ...step, action: NOTHING } : step,
   );
   const isInSteps = !(run.inputs ?? []).some(({ fault }) => isOfVerbs(fault));
-  return isInSteps && experiment({ ...sound, steps }, showingIt, method) === 'remains' ? [] : verbs;
+  // Without the verbs, a long story need only outlast the time at which it has failed with them.
+  const atUs = (savedUs(run) > 0 ? failedUs : undefined) ?? sound.untilUs;
+  const without = { replay: showing({ names: [property], atUs }, budget), budget };
+  return isInSteps && experiment({ ...sound, steps }, showingIt, without) === 'remains' ? [] : verbs;
 }
 
 /** In place of a step, it keeps the times of those that follow. */
@@ -307,7 +317,7 @@ export function isBehind(bug: KnownBug, run: Story, effects: Effects, budget: Bu
   return (
     answerFor(withFixOf(bug, longer)) === 'gone' &&
     (off.length === 0 || answerFor(switchedOff(longer, off)) === 'remains') &&
-    effects.names.every((name) => verbsBehind(run, name, budget).length === 0)
+    effects.names.every((name) => verbsBehind(run, name, budget, effects.atUs).length === 0)
   );
 }
 

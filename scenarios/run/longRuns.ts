@@ -64,7 +64,7 @@ function saveStates(story: RunDescription): SavedStates {
   };
   const parts = { properties: [...harmMonitors, splitBrainOfWrite], isIncomparable: true, stopsLoops: true };
   const { failure } = playStory({ run: story }, { parts, isOver, eventsMax: EVENTS_MAX });
-  return { story, states, routines: routines.found, endsInViolation: failure !== null };
+  return { story, states, routines: routines.found, violation: failure };
 }
 
 /** The commands ask several times about one failure. */

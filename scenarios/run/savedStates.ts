@@ -9,6 +9,7 @@ import { resume } from '../../sim/replay/resume.ts';
 import type { RunDescription } from '../story/resolve/resolved.ts';
 import { stopInLoop } from './account/loop.ts';
 import { judgesOf } from './expectations/judges.ts';
+import type { Failure } from './failure.ts';
 import { remarksOn } from './narration/remarks.ts';
 import { servingServers } from './outages/service.ts';
 import { beginRun, propertiesOf } from './run.ts';
@@ -21,8 +22,8 @@ export interface SavedStates {
   /** Forks of its run, the earliest first. */
   readonly states: readonly ZabRun[];
   readonly routines?: readonly Routine[];
-  /** The run is sound at its last state, and has a violation after it. */
-  readonly endsInViolation?: boolean;
+  /** The first violation or harm of the run. It comes after the last state. */
+  readonly violation?: Failure | null;
   /** Of the last change that had to be played from time 0, at the time of the last state. */
   ofChange?: { readonly story: RunDescription; readonly state: ZabRun };
 }
@@ -89,7 +90,7 @@ export function beginOrResume(story: RunDescription, parts: RunParts = {}): ZabR
 export function saveChange(story: RunDescription, run: ZabRun, parts: RunParts): void {
   const saved = savedOf(story);
   // Any other failure may have its cause before the last state, where other delays would not reach it.
-  if (saved?.endsInViolation !== true || run.resumedAt > 0 || run.world.nowUs !== savedUs(story)) return;
+  if (!saved?.violation || run.resumedAt > 0 || run.world.nowUs !== savedUs(story)) return;
   const isChanged = !differsAtMostInSeed({ ...story, untilUs: saved.story.untilUs }, saved.story);
   if (isChanged && isPlain(parts) && run.breachCount === 0 && isCalm(run))
     saved.ofChange = { story, state: run.fork() };

@@ -151,7 +151,8 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       : firstBugEvent(mistake, ending, worst, servers);
   const isWhole = depth === 'all' && worst !== null && worst.event - savedEvents(run) <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
-  const faults = mistake === null && worst !== null ? verbsBehind(run, worst.property, budget) : [];
+  const faults =
+    mistake === null && worst !== null ? verbsBehind(run, worst.property, budget, worst.atUs) : [];
   const isHarmless =
     isBuiltIn(failure) && seen?.every(({ name }) => name !== 'outage' && name !== (asked.harm ?? name));
   // Where a server has broken a rule of the protocol, the story and its settings are not to blame.

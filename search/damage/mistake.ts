@@ -50,7 +50,9 @@ export function suspectsFor(run: RunDescription, effects: Effects, budget: Budge
   const blamed = bugsBehind(run, effects, budget);
   const named = run.ensemble.variants;
   if (blamed === null || blamed.variants.some((name) => named.includes(name))) return blamed;
-  return effects.names.some((name) => verbsBehind(run, name, budget).length > 0) ? null : blamed;
+  return effects.names.some((name) => verbsBehind(run, name, budget, effects.atUs).length > 0)
+    ? null
+    : blamed;
 }
 
 export function mistakeOf(blamed: Blamed, { ensemble }: RunDescription): Mistake {

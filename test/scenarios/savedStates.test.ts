@@ -83,6 +83,25 @@ it('judges a story without one of its steps as a run from time 0 does', () => {
   }
 });
 
+it('stops a replay without a step once it has outlasted the violation', () => {
+  const story = storyOf(
+    `  - { at: 12s, kill: 2 }
+  - { at: 13s, write: { through: 3, path: /x, value: '1' } }
+  - { at: 14s, kill: [1, 3] }
+  - { at: 15s, loseDisk: 1 }
+  - { at: 16s, start: [1, 2] }
+  - { at: 19s, write: { through: 2, path: /q, value: a, count: 1000, window: 1 } }`,
+    'until: 32s',
+  );
+  const { run } = resolveScenario(story);
+  const violation = given(playStory({ run }).failure);
+  const judge = judgeChangesOf(forBlame(run, violation), violation);
+  expect(judge(story, Infinity).fails).toBe(true);
+  const without = judge({ ...story, steps: story.steps.filter((step) => !('loseDisk' in step)) }, Infinity);
+  expect(without).toMatchObject({ fails: false, isCutShort: false });
+  expect(without.events).toBeLessThan(12_000);
+});
+
 it('plays a changed setting from time 0 once, and its other seeds from a state before the violation', () => {
   const eventsOfOtherSeed = (story: Scenario, passing: Scenario): number => {
     const { events } = judgeAlone(story, Infinity);

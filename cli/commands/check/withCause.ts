@@ -33,7 +33,12 @@ export async function withCause(
     const event = played?.violation?.event ?? played?.events ?? judgeAlone(story, TRIAL_EVENTS_MAX).events;
     // Blame has already saved the states before a violation.
     const saved = played?.violation ? forBlame(played.run, played.violation) : forJudging(story, event);
-    return conditionOf(story, { event, atUs: first.atUs, saved }, judgeChangesOf(saved), context);
+    return conditionOf(
+      story,
+      { event, atUs: first.atUs, saved },
+      judgeChangesOf(saved, played?.violation),
+      context,
+    );
   };
   const { toAccept, ...needs } = bugTexts(first, context).length > 0 ? {} : await condition();
   const bugs = toAccept?.bugs ?? first.inquiry?.mistake?.known?.names;

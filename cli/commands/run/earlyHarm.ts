@@ -4,7 +4,7 @@ import { forBlame } from '../../../scenarios/run/knownBug.ts';
 import type { ZabRun } from '../../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../../scenarios/story/resolve/resolved.ts';
 import { allHarmsOf, toldHarm } from '../../../search/damage/inquiry.ts';
-import { EVENTS_MAX } from '../../../search/damage/mistake.ts';
+import { isWithinReach } from '../../../search/damage/mistake.ts';
 import { noteHarms } from '../../stories/early.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -17,7 +17,7 @@ export function printHarmEarly(
   context: Context,
 ): void {
   const first = failureOf(ended, undefined, breachesOf(scenario.run));
-  if (first === null || first.event > EVENTS_MAX) return;
+  if (first === null || !isWithinReach(scenario.run, first)) return;
   const harms = allHarmsOf({ ...scenario, run: forBlame(scenario.run, first) }).map(toldHarm);
   const [harm] = harms;
   if (harm === undefined) return;

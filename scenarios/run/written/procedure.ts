@@ -17,8 +17,7 @@ import { caught } from '../../../sim/data/thrown.ts';
 import { originOf, withOrigin } from '../../story/origin.ts';
 import { UNWATCHED } from '../checkingOnly.ts';
 import { playStory } from '../play.ts';
-import { type RollOrder, STEPS_MAX } from '../../story/words/vocabulary.ts';
-import { RollLimit } from './rollLimit.ts';
+import { type RollOrder, ROLLS_MAX, STEPS_MAX } from '../../story/words/vocabulary.ts';
 import { type RollGate, waiting, waitOfRoll } from './rollWaits.ts';
 
 export interface Reading {
@@ -65,32 +64,40 @@ export function withPlainSteps(value: unknown, reading: Reading): Scenario {
     lists.flatMap((list) => list ?? []),
   );
   const cast = castOf(base);
-  const plainSteps = (leaderOf: LeaderOf, onRoll?: (path: Path, steps: number) => void) => {
+  const plainSteps = (leaderOf: LeaderOf) => {
     const steps: AuthoredStep[] = [];
+    let rolls = 0;
     for (const [index, step] of written.entries()) {
       const place = { base, cast, above: steps, path: ['steps', index], file: files[index] };
       const plain =
         step.roll === undefined
           ? startsOf(step, place)
           : rollOf({ ...step, ...reading.roll }, lists[index], place, leaderOf);
-      if (step.roll !== undefined) onRoll?.(place.path, plain.length);
       const moved = casts[index] ? movedServers(cast, casts[index], index) : [];
       const origin = origins[index] && { ...origins[index], ...(moved.length > 0 && { moved }) };
       steps.push(...plain.map((one) => withOrigin(changed(one, { optional: step['optional'] }), origin)));
-      if (steps.length <= STEPS_MAX) continue;
-      const params = { steps: steps.length, stepsMax: STEPS_MAX };
-      throw new ScenarioError(place.path, { id: 'error.tooManySteps', params });
+      if (steps.length > STEPS_MAX || (step.roll !== undefined && rolls === ROLLS_MAX))
+        throw tooLong(place.path, written, rolls, steps.length);
+      if (step.roll !== undefined) rolls++;
     }
     return steps;
   };
   // The number of steps does not depend on who leads, so they are counted before anything is played.
-  const limit = new RollLimit(written.filter(({ roll }) => roll !== undefined).length);
-  const counted = plainSteps(
-    () => limit.noteReplay(),
-    (path, steps) => limit.noteRoll(path, steps),
-  );
-  const steps = limit.hasReplays ? plainSteps((above) => leaderAfter(above, base, reading.asRun)) : counted;
+  let needsLeader = false;
+  const counted = plainSteps(() => {
+    needsLeader = true;
+    return null;
+  });
+  const steps = needsLeader ? plainSteps((above) => leaderAfter(above, base, reading.asRun)) : counted;
   return { ...(value as Scenario), ensemble: base.ensemble, steps };
+}
+
+function tooLong(path: Path, written: readonly Written[], fitting: number, steps: number): ScenarioError {
+  const rolls = written.filter(({ roll }) => roll !== undefined).length;
+  if (rolls === 0)
+    return new ScenarioError(path, { id: 'error.tooManySteps', params: { steps, stepsMax: STEPS_MAX } });
+  const params = { rolls, fitting, rollsMax: ROLLS_MAX, stepsMax: STEPS_MAX };
+  return new ScenarioError(path, { id: 'error.tooManyRolls', params });
 }
 
 type LeaderOf = (steps: readonly AuthoredStep[]) => number | null;

@@ -64,6 +64,8 @@ export const expectationKeys = [
 
 /** More would be a campaign, not a story. */
 export const STEPS_MAX = 10_000;
+/** Each server of a roll makes three plain steps, and often an election. */
+export const ROLLS_MAX = 1_000;
 /** Znodes that a story creates: more would take minutes and gigabytes. */
 export const ZNODES_MAX = 100_000;
 /** Server ids are what ZooKeeper's `myid` allows. */

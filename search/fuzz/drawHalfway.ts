@@ -4,7 +4,8 @@ import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { OF_ROUNDS, upTo } from './drawParts.ts';
 import type { SwarmSettings } from './swarmSettings.ts';
 
-const PERCENT = 8;
+/** Of all runs, so many stop halfway, and so many of all do that in a synchronisation. */
+const PERCENT = { all: 10, ofSync: 2 } as const;
 
 /** A stream of its own, so that the other runs stay as they are. @returns Null for those. */
 export function drawHalfway<Drawn extends SwarmSettings>(
@@ -13,7 +14,8 @@ export function drawHalfway<Drawn extends SwarmSettings>(
   seed: string,
 ): Drawn | null {
   const choices = new RandomChoices(seed, 'halfway');
-  if (!choices.chance(PERCENT)) return null;
+  const place = choices.below(100);
+  if (place >= PERCENT.all) return null;
   const { knowsReconfig, untrustedVotesIgnored } = rulesOf(drawn.release);
   const own = choices.pick([
     { zxid: '1.4' },
@@ -25,7 +27,8 @@ export function drawHalfway<Drawn extends SwarmSettings>(
     servers: [{ id: 1, ...own }, diskOf(2), diskOf(3)],
     ...(knowsReconfig && choices.chance(50) && { reconfigEnabled: true }),
   };
-  const [kind, servers, ensemble] = choices.pick([
+  const ofSync = ['unfinishedSync', 3, { servers: [1, diskOf(2), diskOf(3)] }] as const;
+  const usual = choices.pick([
     ['slowRecovery', 3, slow],
     [
       'unfinishedLeader',
@@ -36,6 +39,7 @@ export function drawHalfway<Drawn extends SwarmSettings>(
       ? (['unfinishedChange', 4, { reconfigEnabled: true }] as const)
       : (['unfinishedGrowth', 2, { reconfigEnabled: true, spare: [3, 4] }] as const),
   ] as const);
+  const [kind, servers, ensemble] = place < PERCENT.all - PERCENT.ofSync ? usual : ofSync;
   const isChange = kind === 'unfinishedChange' || kind === 'unfinishedGrowth';
   if ((given ?? servers) !== servers || (isChange && !knowsReconfig)) return null;
   return {
@@ -56,6 +60,8 @@ export function drawHalfway<Drawn extends SwarmSettings>(
     counterMax: null,
     snapshotSizeFactor: choices.pick([null, 0]),
     ensemble,
+    // The servers that the change removes never come back, so only the new members can end the write.
+    ...(kind === 'unfinishedChange' && choices.chance(50) && { core: [3, 4] }),
     ...(kind === 'unfinishedGrowth' && { spare: 2, core: [1, 2, choices.pick([3, 4])] }),
   };
 }

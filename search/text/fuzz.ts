@@ -58,6 +58,7 @@ const disturbances = {
   unfinishedLeader: 'a leader that is never established',
   unfinishedChange: 'a write during a change of members',
   unfinishedGrowth: 'a restart while new servers are added',
+  unfinishedSync: 'a synchronisation that is cut off',
   lateJoiner: 'a server that joins during writes',
   neededDisk: 'damage to a disk that the next leader needs',
   reconfiguration: 'reconfigurations',

@@ -32,7 +32,13 @@ import { neededDisk } from './neededDisk.ts';
 import { comeback } from './comeback.ts';
 import type { FaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { formsOf, otherVerbs } from '../../drawFault.ts';
-import { slowRecovery, unfinishedChange, unfinishedGrowth, unfinishedLeader } from './halfway.ts';
+import {
+  slowRecovery,
+  unfinishedChange,
+  unfinishedGrowth,
+  unfinishedLeader,
+  unfinishedSync,
+} from './halfway.ts';
 
 /** Faults with more around them than the record of a verb draws, or with other values. */
 const disturbances = {
@@ -80,6 +86,7 @@ const disturbances = {
   unfinishedLeader,
   unfinishedChange,
   unfinishedGrowth,
+  unfinishedSync,
   reconfiguration,
   reconfigurationRounds,
   growByRestarts,

@@ -24,6 +24,19 @@ export function slowRecovery(context: DisturbanceContext): readonly AuthoredStep
   ];
 }
 
+/** Of three servers. 1 gets what it lacks, and waits in vain for NEWLEADER. It joins again without a restart, so only its memory is ahead. */
+export function unfinishedSync(context: DisturbanceContext): readonly AuthoredStep[] {
+  const { choices, swarm } = context;
+  const heldMs = swarm.initLimit * swarm.tickTime + 100;
+  return [
+    { at: '1ms', kill: 1, for: '1500ms' },
+    { at: '1300ms', ...drawWrite(context, 'leader') },
+    { at: '1500ms', hold: [3, 1], message: { type: 'newLeader' }, as: 'history', for: ms(heldMs) },
+    { at: ms(2_000 + heldMs), ...drawWrite(context, 'leader') },
+    { at: ms(2_200 + heldMs), ...choices.pick([{ restart: 1 }, { powerOff: 1, for: '1ms' }]) },
+  ];
+}
+
 /** Of five servers. 1 takes the history of 5, which is never established. The next leader has less. */
 export function unfinishedLeader({ choices }: DisturbanceContext): readonly AuthoredStep[] {
   return [
@@ -48,9 +61,9 @@ export function unfinishedLeader({ choices }: DisturbanceContext): readonly Auth
 }
 
 /** Of four servers. A write is proposed during a change that takes the vote of 2. It needs the ACK of 2, which never comes. */
-export function unfinishedChange({ choices }: DisturbanceContext): readonly AuthoredStep[] {
+export function unfinishedChange({ choices, swarm }: DisturbanceContext): readonly AuthoredStep[] {
   const write = { path: '/a', value: 1, through: 4, client: 2, session: 'kept' } as const;
-  const staysAsObserver = choices.chance(50);
+  const staysAsObserver = swarm.core.includes(2);
   return [
     { at: '1ms', kill: 1 },
     { at: '450ms', write },

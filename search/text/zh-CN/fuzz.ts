@@ -49,6 +49,7 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   unfinishedLeader: '始终未能确立的领导者',
   unfinishedChange: '成员变更期间的写入',
   unfinishedGrowth: '添加服务器期间的重启',
+  unfinishedSync: '中途被切断的同步',
   lateJoiner: '在写入期间加入的服务器',
   neededDisk: '下一任领导者所需的磁盘受损',
   reconfiguration: '重配置',

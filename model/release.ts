@@ -68,6 +68,7 @@ const of39: ReleaseRules = {
   checksFolders: true,
   replayNeedsParent: false,
   snapshotHoldsLock: false,
+  transactionPadding: 'double',
 };
 
 const of394: ReleaseRules = { ...of39, name: '3.9.4' };
@@ -152,6 +153,7 @@ const of357: ReleaseRules = { ...of358, name: '3.5.7', dialBlocks: 'election', s
 const of356: ReleaseRules = {
   ...of357,
   name: '3.5.6',
+  transactionPadding: 'fixed',
   exitsWithNothingToCut: false,
   replaysTrustedLog: false,
 };
@@ -169,6 +171,7 @@ const of349: ReleaseRules = {
   countsUnlisted: true,
   knowsReconfig: false,
   name: '3.4.9',
+  transactionPadding: 'fixed',
   'variant ZOOKEEPER-3125': true,
   newLeaderSteps: ['mark', 'snapshot', 'epoch', 'unmark', 'ack'],
   honoursEpochMark: true,
@@ -218,6 +221,7 @@ const of346: ReleaseRules = {
 const of345: ReleaseRules = {
   ...of346,
   name: '3.4.5',
+  transactionPadding: 'none',
   newLeaderSteps: ['snapshot', 'epoch', 'ack'],
   honoursEpochMark: false,
   loadsAsItLeads: true,

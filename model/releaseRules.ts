@@ -182,6 +182,8 @@ export interface ReleaseRules {
   readonly replayNeedsParent: boolean;
   /** Whether a server that writes a snapshot can neither end its role and close its learners, nor read on after the leader's answer to a `sync` (3.9.0 to 3.9.3; ZOOKEEPER-4858). */
   readonly snapshotHoldsLock: boolean;
+  /** By how much a transaction may exceed `jute.maxbuffer`: not at all, by 1,024 bytes (3.4.6), or by as much again (3.5.7). */
+  readonly transactionPadding: 'none' | 'fixed' | 'double';
   /** Whether the line of a server may name a secure client port (ZOOKEEPER-4276; 3.10.0). */
   readonly listsSecurePorts?: true;
   /** True if the release has a bug that the model has only as a variant. */

@@ -30,6 +30,9 @@ const ofEachRule: readonly NamedFix[] = Object.keys(rulesOf(DEFAULT_RELEASE))
   .filter((rule): rule is keyof Rules => rule !== 'name' && rule !== 'listsSecurePorts')
   .map((rule) => ({ name: rule, rules: [rule, ...(needed[rule] ?? [])] }));
 
+/** Together they give a release the rules of the newest one. A named fix can lead to the rules of a release in between. */
+export const fixesOfRules: readonly string[] = ofEachRule.map(({ name }) => name);
+
 const unnamed = ofEachRule.filter(
   ({ name }) => !known.some(({ rules }) => rules.some((rule) => rule === name)),
 );

@@ -22,7 +22,8 @@ export const ofReleases = {
     sentence:
       'A server accepts a request of nearly jute.maxbuffer bytes, but cannot read its transaction from the log.',
     history: { seenIn: '3.4.5', fixed: ['3.4.6', '3.5.0'] },
-    breaks: ['a leader is established'],
+    fix: { order: 29, rules: ['transactionPadding'], from: ['3.4.5'], to: '3.4.6' },
+    breaks: ['a leader is established', 'a write reaches every server'],
   },
   'ZOOKEEPER-2678': {
     sentence:

@@ -4,7 +4,8 @@
  */
 import { originOf } from '../../model/bugs/affected.ts';
 import { openBugs } from '../../model/index.ts';
-import type { Failure } from '../../scenarios/run/failure.ts';
+import { bugRecords } from '../../model/bugs/lookup.ts';
+import { ASSERTION, type Failure } from '../../scenarios/run/failure.ts';
 import { breaksAny, breaksOf } from '../../scenarios/run/symptoms.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { withEnsemble } from '../../scenarios/story/parts.ts';
@@ -60,9 +61,11 @@ export function* causeOf<Replay extends Ending>(failing: Failing): Replaying<Cau
   if (suspects.length === 0 && !known.some((bug) => asked.includes(bug))) return { kind: 'none' };
   const fitting = suspects.filter((bug) => breaksAny(bug, symptoms));
   const isGone = (replay: Ending): boolean =>
-    !replay.isCutShort && !symptoms.some((name) => name === replay.failure?.property);
-  for (const bug of asked.filter((name) => breaksAny(name, symptoms)))
-    if (yield* isBehind(bug, { story, run, suspects, fitting, isGone })) return { kind: 'asked', bug };
+    !replay.isCutShort && ![...symptoms, ASSERTION].some((name) => name === replay.failure?.property);
+  for (const bug of asked.filter((name) => breaksAny(name, symptoms))) {
+    const asLikely = fitting.filter((other) => fitOf(other, symptoms) <= fitOf(bug, symptoms));
+    if (yield* isBehind(bug, { story, run, suspects, asLikely, isGone })) return { kind: 'asked', bug };
+  }
   /** Its fix removes the failure, and the run goes on to another one. */
   let first: string | undefined;
   for (const bug of fitting.slice(0, TRIED_FIRST)) {
@@ -132,32 +135,38 @@ const COMMONEST = [
  * only in rare situations, whereas those of later releases shift the timing of most runs, and so remove other failures by chance.
  */
 function likeliestFirst(bugs: readonly string[], symptoms: readonly string[]): readonly string[] {
-  const fitOf = (bug: string): number =>
-    breaksOf(bug).some((name) => symptoms.includes(name)) ? 0 : breaksAny(bug, symptoms) ? 1 : 2;
   const isOld = (bug: string): number => Number(!openBugs.some((open) => open === bug));
   const byFrequency = [...COMMONEST.filter((bug) => bugs.includes(bug)), ...others(bugs, COMMONEST)];
-  return byFrequency.sort((a, b) => fitOf(a) - fitOf(b) || isOld(a) - isOld(b));
+  return byFrequency.sort((a, b) => fitOf(a, symptoms) - fitOf(b, symptoms) || isOld(a) - isOld(b));
 }
+
+const fitOf = (bug: string, symptoms: readonly string[]): number =>
+  breaksOf(bug).some((name) => symptoms.includes(name)) ? 0 : breaksAny(bug, symptoms) ? 1 : 2;
 
 interface Suspicion {
   readonly story: Scenario;
   readonly run: RunDescription;
   readonly suspects: readonly string[];
-  /** Those of the suspects that break what the run has violated. */
-  readonly fitting: readonly string[];
+  /** Those of the suspects that fit the violation at least as well as the bug in question. */
+  readonly asLikely: readonly string[];
   readonly isGone: (replay: Ending) => boolean;
 }
+
+const needsRelease = (bug: string): boolean =>
+  bugRecords.some((record) => record.name === bug && record.needsRelease === true);
 
 /** The fix of a bug changes the timing, and may so remove the failure of another bug by chance. */
 function* isBehind<Replay extends Ending>(
   bug: string,
-  { story, run, suspects, fitting, isGone }: Suspicion,
+  { story, run, suspects, asLikely, isGone }: Suspicion,
 ): Replaying<boolean, Replay> {
   if (!isGone(yield withFixed(story, [bug]))) return false;
-  // A later fix of the same rule includes the fix of this bug.
+  // A later fix of the same rule includes the fix of this bug, or removes what it needs of its release.
   const leavesIt = (other: string): boolean =>
-    !fixesIn(run).includes(bug) || fixesIn(withFixesNamed(run, [other])).includes(bug);
-  const rivals = fitting.filter(leavesIt);
+    fixesIn(run).includes(bug)
+      ? fixesIn(withFixesNamed(run, [other])).includes(bug)
+      : !(needsRelease(bug) && fixesIn(run).includes(other));
+  const rivals = asLikely.filter(leavesIt);
   if (rivals.length === 0 || !isGone(yield withFixed(story, suspects.filter(leavesIt)))) return true;
   for (const rival of rivals) if (isGone(yield withFixed(story, [rival]))) return false;
   return true;

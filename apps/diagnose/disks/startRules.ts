@@ -59,7 +59,7 @@ export function startRulesOf(
     needsSnapshot:
       rules.startsWithSnapshot && !(settings.snapshotTrustEmpty === true && rules.knowsTrustEmpty),
     isStandalone: settings.standalone === true,
-    bytesMax: readableBytes(modelled, settings.juteMaxBuffer ?? FRAME_BYTES_MAX),
+    bytesMax: readableBytes(rulesOf(modelled), settings.juteMaxBuffer ?? FRAME_BYTES_MAX),
     types: new Set([
       ...OLD_TYPES,
       ...NEWER_TYPES.flatMap(([request, type]) => (unknown.includes(request) ? [] : type)),

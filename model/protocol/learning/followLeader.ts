@@ -49,9 +49,10 @@ export function dial(self: Server, out: ZabOutbox): void {
   const { tickTime, syncLimit } = self.config;
   const leftUs = stage.sinceUs + connectBudgetUs(self) - self.elapsedUs;
   if (leftUs <= 0) return loseLeader(self, 'cannotConnect', out);
-  const timeoutUs = self.release.connectWithinSyncLimit
-    ? Math.min(syncLimit * tickTime * 1_000, leftUs)
-    : leftUs;
+  const timeoutUs =
+    self.release.connectWithinSyncLimit || !self.release.connectLimited
+      ? Math.min(syncLimit * tickTime * 1_000, leftUs)
+      : leftUs;
   out.observe({ kind: 'learnerConnects', leader, triesLeft: stage.triesLeft });
   // It dials itself, or a port at which no leader listens.
   if (self.config.wrongQuorumPorts.includes(leader)) return onLeaderRefused(self, stage, out);

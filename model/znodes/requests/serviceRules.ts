@@ -45,8 +45,6 @@ export interface ServiceRules {
   readonly localSessions: boolean;
   /** Whether the transaction that ends a session lists its ephemerals (ZOOKEEPER-3145; 3.6.0). */
   readonly closeListsPaths: boolean;
-  /** By how much a transaction may exceed `jute.maxbuffer`: not at all, by 1,024 bytes (3.4.6), or by as much again (3.5.7). */
-  readonly transactionPadding: 'none' | 'fixed' | 'double';
   /** Whether a read-only server has only local sessions (ZOOKEEPER-3863; 3.7.0). */
   readonly readOnlyIsLocal: boolean;
   /** Whether the leader deletes a container that never had a child, five minutes after its last change (ZOOKEEPER-4915; 3.10.0). */
@@ -80,7 +78,6 @@ const of395: ServiceRules = {
   ipv6: true,
   localSessions: true,
   closeListsPaths: true,
-  transactionPadding: 'double',
   readOnlyIsLocal: true,
 };
 
@@ -132,10 +129,8 @@ const of359: ServiceRules = {
   readOnlyIsLocal: false,
 };
 
-const of356: ServiceRules = { ...of359, transactionPadding: 'fixed' };
-
 const of34: ServiceRules = {
-  ...of356,
+  ...of359,
   localSessions: false,
   listsAreProtected: false,
   unknown: [
@@ -157,12 +152,12 @@ const of36: ServiceRules = { ...of380, unknown: ['whoAmI'], hardQuotas: false, r
 const of3414: ServiceRules = { ...of34, listsAreProtected: true };
 
 const rules: Readonly<Record<ModelledRelease, ServiceRules>> = {
-  '3.4.5': { ...of34, transactionPadding: 'none' },
+  '3.4.5': of34,
   '3.4.6': of34,
   '3.4.9': of34,
   '3.4.14': of3414,
-  '3.5.5': of356,
-  '3.5.6': of356,
+  '3.5.5': of359,
+  '3.5.6': of359,
   '3.5.7': of359,
   '3.5.8': of359,
   '3.5.9': of359,

@@ -1,5 +1,5 @@
 /** The bugs of a story, and the same story with some of them fixed. */
-import { fixesAfter, rulesOfFixes, suspectsIn } from '../../../model/bugs/fixes.ts';
+import { fixesAfter, fixesOfRules, rulesOfFixes, suspectsIn } from '../../../model/bugs/fixes.ts';
 import { bugRecords } from '../../../model/bugs/lookup.ts';
 import { DEFAULT_RELEASE, openBugs, type Release, type VariantName } from '../../../model/index.ts';
 import { isRelease } from '../../../model/nearestRelease.ts';
@@ -14,10 +14,8 @@ export function withFixesNamed(run: Story, words: readonly string[]): Story {
       words.includes(name) ? id : words.includes(id) ? name : [],
     ),
   ];
-  const fixed = withFixes(
-    run,
-    fixesIn(run).filter((name) => names.includes(name)),
-  );
+  const named = fixesIn(run).filter((name) => names.includes(name));
+  const fixed = withFixes(run, words.includes('all') ? [...named, ...fixesOfRules] : named);
   return variantsIn(run).some((name) => names.includes(name)) ? switchedOff(fixed, names) : fixed;
 }
 
@@ -46,7 +44,7 @@ export function fixesIn(run: Story): readonly string[] {
   const has = (some: readonly string[]) =>
     Object.entries(rulesFor(some, run)).every((rule) => own.includes(String(rule)));
   // A later fix of the same rule includes the earlier one.
-  const applied = names.filter((name) => has([name]));
+  const applied = [...names, ...Object.keys(run.ensemble.rules)].filter((name) => has([name]));
   return names.filter((name) => !has([...applied, name]));
 }
 

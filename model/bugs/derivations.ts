@@ -20,12 +20,13 @@ interface Change extends History {
 /** For each rule that differs from that of the neighbour, the modelled release that has its value. */
 type Sources = Readonly<Record<string, ModelledRelease>>;
 
+/** It has only the parts in which a release differs from its neighbour. */
 export interface Derivation {
   readonly neighbour: ModelledRelease;
-  readonly ofProtocol: Sources;
-  readonly ofRequests: Sources;
+  readonly ofProtocol?: Sources;
+  readonly ofRequests?: Sources;
   /** Those of `variantsWithoutRule` that only one of the two has, and whether that is this release. */
-  readonly variants: { readonly [Name in VariantName]?: boolean };
+  readonly variants?: { readonly [Name in VariantName]?: boolean };
 }
 
 const ofProtocol: readonly Change[] = origins.map((origin) => {
@@ -58,12 +59,13 @@ function derivationOf(release: Release): Derivation {
     const [own, near] = [hasBug(name, release), hasBug(name, neighbour)];
     return own === null || near === null || own === near ? [] : [[name, own] as const];
   });
-  return {
-    neighbour,
+  const parts = {
     ofProtocol: sourcesOf(release, neighbour, ofProtocol),
     ofRequests: sourcesOf(release, neighbour, ofRequests),
     variants: Object.fromEntries(variants),
   };
+  const differing = Object.entries(parts).filter(([, part]) => Object.keys(part).length > 0);
+  return { neighbour, ...Object.fromEntries(differing) };
 }
 
 export const derivations: Readonly<Record<string, Derivation>> = Object.fromEntries(

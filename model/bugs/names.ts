@@ -11,7 +11,7 @@ export const openBugs: readonly VariantName[] = variantNames
   .filter((name) => variantBugs[name].isOpen)
   .toSorted((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1));
 
-/** The variants that a modelled release has without being told to. */
-export const shippedBugs: readonly VariantName[] = variantNames.filter(
-  (name) => openBugs.includes(name) || Object.values(modelledRules).some((rules) => rules[`variant ${name}`]),
+/** The variants that an old modelled release has without being told to. */
+export const oldBugs: readonly VariantName[] = variantNames.filter((name) =>
+  Object.values(modelledRules).some((rules) => rules[`variant ${name}`]),
 );

@@ -20,19 +20,22 @@ export function rulesByRelease<Rules extends object>(
 ): (release: Release) => Rules {
   const known: Partial<Record<Release, Rules>> = { ...table };
   const derive = (release: Release): Rules => {
-    const derivation = derivations[release];
-    if (derivation === undefined) return table[DEFAULT_RELEASE];
-    const values = Object.entries(derivation[kind]).map(
+    const derivation = derivations[release] ?? { neighbour: DEFAULT_RELEASE };
+    const values = Object.entries(derivation[kind] ?? {}).map(
       ([rule, source]) => [rule, table[source][rule as keyof Rules]] as const,
     );
-    return { ...table[derivation.neighbour], ...Object.fromEntries(values), ...more(release, derivation) };
+    return {
+      ...table[derivation.neighbour],
+      ...Object.fromEntries(values),
+      ...more(release, derivation),
+    };
   };
   return (release) => (known[release] ??= derive(release));
 }
 
 export const ruleOfVariant = (name: string) => `variant ${name}` as const;
 
-export const rulesOf = rulesByRelease(modelledRules, 'ofProtocol', (name, { variants }) => ({
+export const rulesOf = rulesByRelease(modelledRules, 'ofProtocol', (name, { variants = {} }) => ({
   ...Object.fromEntries(
     Object.entries(variants).map(([bug, isOn]) => [ruleOfVariant(bug), isOn || undefined]),
   ),

@@ -5,7 +5,7 @@
  * asks `isOn`, so a search for the name finds both.
  */
 import type { VariantName } from './all.ts';
-import { shippedBugs, variantNames } from './names.ts';
+import { oldBugs, openBugs, variantNames } from './names.ts';
 
 export type { VariantName };
 export { openBugs, variantNames } from './names.ts';
@@ -37,7 +37,7 @@ export function variantsNamed(names: readonly string[]): Variants {
     const variant = variantNames.find((known) => known === name);
     if (variant === undefined) throw new RangeError(`there is no variant "${name}"`);
     on[variant] = true;
-    if (!shippedBugs.includes(variant)) withInjected.add(on);
+    if (!openBugs.includes(variant) && !oldBugs.includes(variant)) withInjected.add(on);
   }
   return on;
 }

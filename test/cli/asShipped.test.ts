@@ -70,7 +70,8 @@ it('a pass under the name of a release passes with --bugs as-released', { timeou
       const words = release === null ? command : [...command, '--release', release];
       const { code, out } = await answerTo(story, words);
       expect(out).not.toMatch(FIXES);
-      if (code === 0) expect((await answerTo(story, [...words, '--bugs', 'as-released'])).code).toBe(0);
+      const shipped = code === 0 ? await answerTo(story, [...words, '--bugs', 'as-released']) : { code };
+      expect(shipped.code).toBe(code);
     },
   );
   await fc.assert(property, { numRuns, examples: [[showing('deleted-log-stays-open'), ['run'], null]] });

@@ -103,7 +103,7 @@ it('fails with the story of the variation if only that violates a property', asy
   const { plain, subject, drawn } = searchOf(CUT, 'servers: 3, variants: [ZOOKEEPER-1412]');
   expect((await plain.play(drawn)).failure).toBeNull();
   const { failure, failed = drawn, overlap } = await subject.play(drawn);
-  expect([failure?.property, overlap?.splitBrain]).toEqual(['answers are current', 'unknown']);
+  expect([failure?.property, overlap?.splitBrain]).toEqual(['answers are current', 'none']);
   expect((await subject.exhibit(failed, 'answers are current'))?.failure).toEqual(failure);
 });
 

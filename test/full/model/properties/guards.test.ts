@@ -16,7 +16,7 @@ import { owedReplies } from '../../../model/properties/owedReplies.ts';
 
 let built: typeof play & typeof resolve & typeof causes & typeof inquiry & typeof stories;
 const table = [...brokenGuards, ...rareGuards, ...owedReplies].map(
-  ([story, mistakes]) => [{ bugs: 'fixed', ...story } as typeof rejoin, mistakes] as const,
+  ([story, mistakes]) => [{ bugs: 'fixed' as const, ...story }, mistakes] as const,
 );
 const all = table.flatMap(([story, mistakes]) =>
   Object.entries(mistakes).map(([name, [guard, ...rule]]) => ({ name, guard, rule, story })),

@@ -50,8 +50,8 @@ function linesBetween(output: string, from: number, to: number): string {
     .join('\n');
 }
 
-/** The label of a row ends at two spaces, that of a heading at its first dot, and an arrow is a label by itself. */
-const AFTER_LABEL = / {2}| ·|(?<=^←) /;
+/** The label of a row ends at two spaces or a colon, that of a heading at its first dot, and an arrow is a label by itself. */
+const AFTER_LABEL = / {2}| ·|[:：]|(?<=^←) /;
 
 /** A row is a line with all lines below it that are indented further. */
 export function withoutRows(output: string, labels: readonly string[]): string {

@@ -82,7 +82,7 @@ export const waits: readonly Wait[] = [
   { what: 'a failing run of 6,000 writes', commands: each(3, () => 'run failing.yaml'), target: 0.3 },
   {
     what: 'the search for a split brain',
-    commands: each(10, (round) => `fuzz --find split-brain --bugs as-released --seed wait${round}${limit}`),
+    commands: each(10, (round) => `fuzz --find split-brain --seed wait${round}${limit}`),
     target: 0.5,
   },
   {

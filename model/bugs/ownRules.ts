@@ -42,8 +42,12 @@ export const rulesOf = rulesByRelease(modelledRules, 'ofProtocol', (name, { vari
   name,
 }));
 
-const variantRules = variantNames.map((name) => ({ name, rule: ruleOfVariant(name) }));
+/** Each start of a server asks, nearly always about the rules of a release. */
+const knownVariants = new WeakMap<ReleaseRules, readonly VariantName[]>();
 
 /** @returns The variants that are on in a server with these rules, whatever its story says. */
-export const variantsOfRules = (rules: ReleaseRules): readonly VariantName[] =>
-  variantRules.filter(({ rule }) => rules[rule] === true).map(({ name }) => name);
+export function variantsOfRules(rules: ReleaseRules): readonly VariantName[] {
+  const variants = knownVariants.get(rules) ?? variantNames.filter((name) => rules[ruleOfVariant(name)]);
+  knownVariants.set(rules, variants);
+  return variants;
+}

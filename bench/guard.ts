@@ -74,7 +74,8 @@ function leaderReplaced(): Subject {
 const randomRuns: Subject = {
   count: 20,
   prepare: () => () => {
-    for (let index = 0; index < 20; index++) fuzzCase({ profile: 'everything', bugs: 'fixed' }, seedOfCase('guard', index));
+    for (let index = 0; index < 20; index++)
+      fuzzCase({ profile: 'everything', bugs: 'fixed' }, seedOfCase('guard', index));
   },
 };
 

@@ -10,7 +10,7 @@ import { SCALE, scaled } from '../scale.ts';
 
 const ROUNDS = scaled(5);
 const RUNS = scaled(100);
-const SPLIT_BRAIN = { profile: 'split-brain', servers: 5 } as const;
+const SPLIT_BRAIN = { profile: 'split-brain', servers: 5, bugs: 'fixed' } as const;
 
 /** Runs of the profile `split-brain`, from the drawing of a story to its verdict. */
 export function fuzz(): readonly Row[] {
@@ -42,7 +42,7 @@ export function fuzzEverything(): readonly Row[] {
   const [first = 0, ...later] = Array.from({ length: ROUNDS + 1 }, (_, round) => {
     const spent = cpuSeconds(() => {
       for (let index = 0; index < EVERYTHING_RUNS; index++)
-        fuzzCase({ profile: 'everything' }, seedOfCase(`bench-${round}`, index));
+        fuzzCase({ profile: 'everything', bugs: 'fixed' }, seedOfCase(`bench-${round}`, index));
     });
     return (EVERYTHING_RUNS * 60) / spent;
   });
@@ -88,7 +88,7 @@ const MEMORY_WARM_UP = scaled(4_000);
 export function memoryOfCampaign(): readonly Row[] {
   const play = (from: number, to: number): void => {
     for (let index = from; index < to; index++)
-      fuzzCase({ profile: 'everything' }, seedOfCase('bench', index));
+      fuzzCase({ profile: 'everything', bugs: 'fixed' }, seedOfCase('bench', index));
   };
   play(0, MEMORY_WARM_UP);
   const before = keptBytes();

@@ -67,6 +67,7 @@ export const NIGHTLY = [
   'cli/idleSteps',
   'cli/oneEnd',
   'cli/oneScreen',
+  'cli/knownBugRows',
   'cli/ordinaryEnsemble',
   'cli/procedures',
   'cli/repeat',

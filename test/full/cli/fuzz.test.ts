@@ -362,7 +362,7 @@ describe('zablab fuzz, without a failure', () => {
       directory: folder.path,
       isErrorTTY: true,
     });
-    expect(err).toMatch(/\d+ runs? · [\d,]+\/s · [\d,]+ events\/s · \d+ of \d+ coverage goals .*left/);
+    expect(err).toMatch(/\d+ runs? · [\d,.]+\/s · [\d,]+ events\/s · \d+ of \d+ coverage goals .*left/);
     expect(err).not.toContain('\n');
   });
 });

@@ -129,8 +129,8 @@ it('servers of 3.4.5 that cannot join a leader of another round violate a proper
   const { property } = given(played.failure);
   expect([property, knownBugBehind(resolved, property)?.names]).toEqual([
     'a write reaches every server',
-    // With either fix, and also with other delays, they join.
-    ['ZOOKEEPER-1732', 'ZOOKEEPER-3756'],
+    // With any one of these fixes, and also with other delays, they join.
+    ['ZOOKEEPER-1732', 'ZOOKEEPER-3756', 'ZOOKEEPER-3140'],
   ]);
   expect(convergenceOf(played.run, given(swarm))).toEqual({
     kind: 'unrecoverable',

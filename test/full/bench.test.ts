@@ -56,7 +56,7 @@ it.each(sections.map((section, index) => ({ ...section, index })))(
 
 it.concurrent.each([
   [[], /^\| within 1 runs \| [01] of 1 \|$/m],
-  [['--split-brain'], /^\| `zablab fuzz --find split-brain` \| 0\.06 CPU s \| [01] of 1 \|/m],
+  [['--split-brain'], /^\| no other option \| 0\.06 CPU s \| [01] of 1 \|/m],
   [['--mutations'], /^Of 1 mutations, [01] are found[^]*^\| survivor \|/m],
 ])('the score with %j prints its table, and leaves the recorded one', async (words, table) => {
   const recorded = readFileSync('bench/score/README.md', 'utf8');

@@ -88,7 +88,7 @@ const TWO_SITES = cfgOf(...serverLines(1, 2, 3, 4, 5), ...observerLines(6, 7));
 
 it('names the bug by which the release loses a write, and prints the zoo.cfg once', async () => {
   const { reportOf, type } = inFolder({ 'zoo.cfg': TWO_SITES });
-  const { mistake, harms, story } = await reportOf('zoo.cfg', { find: 'lost-write', only: '0' }, 'full-disk');
+  const { mistake, harms, story } = await reportOf('zoo.cfg', { runs: '1' }, 'full-disk');
   expect([harms[0]?.name, mistake?.names]).toEqual(['lost-write', ['deleted-log-stays-open']]);
   expect((await type('run pasted.yaml --set fixes=deleted-log-stays-open')).text).toMatch(
     /^(?!.*Lost write)pasted/,

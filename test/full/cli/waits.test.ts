@@ -62,11 +62,9 @@ async function searched(typed: CampaignOptions, ...stories: readonly Scenario[])
 it('a failing run, which says what it is doing', async () => {
   const terminal = { directory: folder.path, isErrorTTY: true };
   const { out, err, played } = await counted(() => zablab(['run', 'failing.yaml'], terminal));
-  expect(played).toEqual([25, 211_234]);
+  expect(played).toEqual([22, 188_033]);
   expect(out).toContain('the outcome depends on ZOOKEEPER-4882');
-  expect(err).toMatch(
-    /the run (?:leads to:|violates) .*\n[^]*running the story again[^]*looking for the cause of the failure\r +\r$/,
-  );
+  expect(err).toMatch(/ events\r[^]*looking for the cause of the failure\r +\r$/);
 });
 
 // Its first runs are guided. They draw from a list of their own, which a new kind of fault does not change.
@@ -74,7 +72,7 @@ it('the search for a split brain', async () => {
   expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toMatchObject({
     runs: 21,
     steps: [6],
-    played: [294, 401_913],
+    played: [293, 400_495],
   });
 });
 

@@ -96,12 +96,18 @@ interface Use {
 }
 
 /** By the first cast. Each wait asks about the steps above it, so the next one goes on from there. */
-const lastUses = new WeakMap<Cast, Use>();
+const lastUses = new WeakMap<Cast, readonly Use[]>();
+
+const isBeginningOf = ({ steps: first }: Use, steps: readonly AuthoredStep[]): boolean =>
+  first.at(-1) === steps[first.length - 1] && first.every((step, index) => step === steps[index]);
+
+/** The steps of a roll are copied when it is complete, so the next roll goes on from where that one began. */
+const USES_KEPT = 64;
 
 /** @returns Those servers; the started ones that a `reconfig` is to remove; and how many a step has stopped by their role. */
 function useOf(steps: readonly AuthoredStep[], first: Cast) {
-  const last = lastUses.get(first);
-  const before = last?.steps.every((step, index) => step === steps[index]) ? last : undefined;
+  const uses = lastUses.get(first) ?? [];
+  const before = uses.findLast((use) => isBeginningOf(use, steps));
   let cast = before?.cast ?? first;
   let stopped = before?.stopped ?? 0;
   const started = new Set(before?.started);
@@ -121,7 +127,11 @@ function useOf(steps: readonly AuthoredStep[], first: Cast) {
       stopped = Math.max(0, stopped - idsIn(step.start).filter((id) => !cast.spare.includes(id)).length);
     cast = afterStart(cast, step);
   }
-  lastUses.set(first, { steps: [...steps], cast, stopped, started, removed });
+  if (before?.steps.length !== steps.length)
+    lastUses.set(first, [
+      ...uses.slice(1 - USES_KEPT),
+      { steps: [...steps], cast, stopped, started, removed },
+    ]);
   const all = cast.servers.filter((id) => started.has(id));
   return {
     servers: all.filter((id) => !removed.has(id)),

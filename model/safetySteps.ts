@@ -18,3 +18,13 @@ export const safetySteps = [
 ] as const;
 
 export type SafetyStep = (typeof safetySteps)[number];
+
+/**
+ * What a property protects: a step of the argument, or its conclusion (`safety`: all servers have one history, and it has each committed write);
+ * `progress`; a guarantee to `clients`; or only that the model does what `zookeeper` does.
+ */
+export type Protected = SafetyStep | 'safety' | 'progress' | 'clients' | 'zookeeper';
+
+export const isSafetyStep = (name: string): name is SafetyStep => safetySteps.some((step) => step === name);
+
+export const isOfSafety = (what: Protected): boolean => what === 'safety' || isSafetyStep(what);

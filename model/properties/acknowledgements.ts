@@ -16,6 +16,7 @@ export const acknowledgedIsSynced = {
   name: 'proposals are synced before their ACK',
   mood: 'always',
   sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
+  protects: 'synced',
   harm: 'lost',
   damage: 'Server {server} acknowledges {entry} before it is on its disk',
   check: statelessCheck({
@@ -54,6 +55,7 @@ export const historyBeforeNewLeader = {
   mood: 'always',
   sentence:
     "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk.",
+  protects: 'synced',
   harm: 'lost',
   damage: (p) =>
     `Server {server} accepts leader {leader} before ${p.has('zxid') ? '{entry}' : 'epoch {epoch}'} is on its disk`,
@@ -84,6 +86,7 @@ export const historyBeforeServing = {
   name: 'history is applied before serving',
   mood: 'always',
   sentence: 'A follower begins to serve only after it has applied the history that it has logged.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'Server {server} serves clients without {entry}',
   check: check<Ghost>({

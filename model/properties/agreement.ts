@@ -14,6 +14,7 @@ export const agreement = {
   name: 'agreement',
   mood: 'always',
   sentence: 'Of any two servers that serve, one has applied everything that the other has applied.',
+  protects: 'safety',
   harm: 'disagree',
   damage: 'Server {server} has applied {entry}, which the longest applied history lacks',
   consequence: 'Servers disagree',

@@ -15,6 +15,7 @@ export const repliesAsPredicted = {
   mood: 'always',
   sentence:
     'Each reply equals the reply of a single reference server that has executed the committed requests in order, up to the zxid of the reply.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'A result differs from that of a single server: expected {expected}, got {got}',
   guards: refusalGuards,
@@ -26,6 +27,7 @@ export const eventsAsPredicted = {
   mood: 'always',
   sentence:
     'A client gets exactly the events that its watches and the committed requests call for, in order, and before any reply from a later state.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'The events of client {client} do not match its watches: expected {expected}, got {got}',
   check: comparing(['watchFired', 'requestAnswered', 'relayed'], 'event'),
@@ -37,6 +39,7 @@ export const writesInClientOrder = {
   mood: 'always',
   sentence:
     'The writes of a session take effect in the order in which its client sent them, even across connections.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'The writes of a client take effect in the wrong order, at {entry}',
   check: comparing(['applied', 'phaseChanged'], 'order'),

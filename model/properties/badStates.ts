@@ -16,6 +16,7 @@ export const noBadState = {
   mood: 'always',
   sentence:
     'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a reason that does not apply.',
+  protects: 'progress',
   harm: 'stuck',
   damage: 'Server {server} gets a message from {peer} that it cannot handle',
   check: check<Causes>({

@@ -46,6 +46,7 @@ export const connectionsEndForAReason = {
   mood: 'always',
   sentence:
     "A server closes a client's connection when the session ends. A serving server keeps the connection of an open session, except to refuse a request. A server accepts no connection or write beyond its limits.",
+  protects: 'zookeeper',
   harm: 'clients',
   damage: (p) =>
     ({

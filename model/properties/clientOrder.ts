@@ -14,6 +14,7 @@ export const noOlderState = {
   mood: 'always',
   sentence:
     'In one session, no answer comes from an older state than the answer before it, whatever the server.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'Client {client} sees the data of {zxid}, after it has seen that of {before:zxid}',
   check: check<{ readonly answers: LastAnswers }, Requests>({

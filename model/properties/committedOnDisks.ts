@@ -35,6 +35,7 @@ export const committedOnDisks = {
   mood: 'always',
   sentence:
     'When a leader commits a proposal, the disks of a quorum have it, synced. It commits in order, as soon as a quorum has acknowledged.',
+  protects: 'quorum',
   harm: 'lost',
   damage: 'Server {server} commits {entry}, which too few disks have (servers that have it: {voters})',
   guards: broadcastGuards,

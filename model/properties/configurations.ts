@@ -72,6 +72,7 @@ export const oneConfigurationAVersion = {
   name: 'one configuration per version',
   mood: 'always',
   sentence: 'A configuration version stands for the same members on all servers.',
+  protects: 'overlap',
   harm: 'disagree',
   damage: 'Two different configurations have the version {zxid}',
   check: check<Versions>({
@@ -106,6 +107,7 @@ export const configurationNeverGoesBack = {
   mood: 'always',
   sentence:
     "Unless a server's zoo.cfg is rewritten, the version of its active configuration never decreases, even across restarts.",
+  protects: 'overlap',
   harm: 'disagree',
   damage: 'Server {server} replaces configuration {before:zxid} with {zxid}, which is not newer',
   check: check<Stored>({
@@ -140,6 +142,7 @@ export const configurationsFormAChain = {
   mood: 'always',
   sentence:
     'A leader is the first server to activate a configuration. It does so only after quorums of both the new and the previous configuration have acknowledged it. With reconfiguration off, no server changes its members.',
+  protects: 'overlap',
   harm: 'disagree',
   damage: (p) =>
     p.has('members')
@@ -174,6 +177,7 @@ export const noLeaderOfOldMembers = {
   mood: 'always',
   sentence:
     'Once a server has activated a configuration in some epoch, no leader of that epoch or a later one is established under an older configuration.',
+  protects: 'overlap',
   harm: 'election',
   damage: 'Server {leader} leads under configuration {found:zxid}, although {zxid} was activated',
   check: statelessCheck<Activations>({
@@ -199,6 +203,7 @@ export const learnerHasConfiguration = {
   mood: 'always',
   sentence:
     "A learner that serves has activated its leader's configuration and each change that was committed during its synchronisation, and has the role that its configuration gives it.",
+  protects: 'overlap',
   harm: 'disagree',
   damage: (p) =>
     ({
@@ -251,6 +256,7 @@ export const oneChangeAtATime = {
   name: 'one change at a time',
   mood: 'always',
   sentence: 'A leader proposes a new configuration only while no other configuration is pending.',
+  protects: 'overlap',
   harm: 'disagree',
   damage: 'Leader {leader} proposes configuration {zxid} while another is pending',
   check: check<Leaders>({
@@ -277,6 +283,7 @@ export const noCommitAfterHandOver = {
   name: 'no commit after a hand-over',
   mood: 'always',
   sentence: 'A leader that has named its successor in a reconfiguration commits nothing more.',
+  protects: 'zookeeper',
   harm: 'election',
   damage: 'Server {leader} commits {entry} after it has handed over',
   check: check<Leaders>({
@@ -329,6 +336,7 @@ export const changeEnds = {
   mood: 'eventually',
   sentence:
     'Once faults have ended, a leader with a pending configuration activates it or steps down in time.',
+  protects: 'progress',
   harm: 'stuck',
   damage: 'Leader {leader} still leads with a pending configuration at {deadlineUs}',
   check: check<Deadline, QuietTail>({

@@ -20,6 +20,7 @@ export const contiguity = {
   mood: 'always',
   sentence:
     'A server applies transactions without gaps: each is the next of its epoch, or the first of a newer one.',
+  protects: 'history',
   harm: 'disagree',
   damage: (p) =>
     p.has('claimed')

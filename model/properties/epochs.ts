@@ -35,6 +35,7 @@ export const epochsNeverDecrease = {
   mood: 'always',
   sentence:
     'The accepted epoch and the current epoch of a server never decrease, even after a crash: each is on disk before the server relies on it. A server promises each epoch only once, and refuses exactly the epochs below one that it has promised.',
+  protects: 'promise',
   harm: 'election',
   damage: (p) =>
     p.why === 'belowPromise'

@@ -32,6 +32,7 @@ export const equalTrees = {
   name: 'equal trees',
   mood: 'always',
   sentence: 'Two servers that have applied the same transactions hold the same znodes and sessions.',
+  protects: 'replay',
   harm: 'disagree',
   damage: 'Servers {server} and {other} hold different trees after the same transactions, up to {zxid}',
   about: ['trees'],

@@ -165,6 +165,7 @@ export const eventFirst = {
   name: 'an event comes before the data',
   mood: 'always',
   sentence: 'A client gets the event of a watch before any answer that can show the change.',
+  protects: 'clients',
   harm: 'clients',
   damage: (p) =>
     `Client {client} sees the change ${p.has('path') ? 'of {path}' : '{entry}'} before the event of its watch`,

@@ -54,6 +54,7 @@ export const historyConsistency = {
   mood: 'always',
   sentence:
     'If two servers have accepted the leader of the same epoch, the log of one is a prefix of the log of the other. The leader sends each learner what it lacks.',
+  protects: 'synchronisation',
   harm: 'disagree',
   damage: (p) => {
     const isLog = p.values['where'] === 'log';

@@ -32,6 +32,7 @@ export const honestTally = {
   mood: 'always',
   sentence:
     'Each vote that decides an election was really cast by its voter, and a vote of a LOOKING voter is from the round being decided. A server counts only the latest vote of each voter, and never overlooks a quorum or a better vote.',
+  protects: 'progress',
   harm: 'election',
   damage: (p) =>
     p.why === 'miscounted'

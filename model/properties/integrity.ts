@@ -13,6 +13,7 @@ export const integrity = {
   mood: 'always',
   sentence:
     'A server applies a transaction at most once. The transaction must have been proposed by the leader of its epoch, or have been on a disk before the run.',
+  protects: 'safety',
   harm: 'disagree',
   damage: (p) =>
     p.why === 'again'

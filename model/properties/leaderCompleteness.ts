@@ -9,6 +9,7 @@ export const leaderCompleteness = {
   name: 'leader completeness',
   mood: 'always',
   sentence: 'An established leader has every transaction that leaders of older epochs committed.',
+  protects: 'safety',
   harm: 'lost',
   damage: (p) =>
     p.has('newest')

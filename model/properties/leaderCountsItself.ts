@@ -16,6 +16,7 @@ export const leaderCountsItself = {
   mood: 'always',
   sentence:
     'A server leads once it sees a quorum follow it in the current round. It is in the quorum that chooses the epoch, and serves once a quorum, including itself, has acknowledged NEWLEADER. It takes no step without its quorum, and counts no learner that is ahead of it.',
+  protects: 'progress',
   harm: 'stuck',
   damage: (p) =>
     ({

@@ -61,6 +61,7 @@ export const leaderEstablished = {
   mood: 'eventually',
   sentence:
     'Once faults have ended, a quorum of connected servers establishes a leader in time, and keeps one.',
+  protects: 'progress',
   harm: 'stuck',
   damage: 'A quorum ({servers}) is free of faults, and still has no working leader at {deadlineUs}',
   consequence: 'No leader',

@@ -29,6 +29,7 @@ export const leadershipUniqueness = {
   mood: 'always',
   sentence:
     'In each epoch, at most one server gets the promise of a quorum to follow it. Servers with different files do not take writes side by side.',
+  protects: 'once',
   harm: 'election',
   damage: (p) =>
     `Servers {leaders} ${p.has('epoch') ? 'both take epoch {epoch} as their own' : 'can take writes side by side'}`,

@@ -46,6 +46,7 @@ export const liveSessionsStay = {
   mood: 'always',
   sentence:
     'A session does not expire as long as its client keeps pinging a server that can reach the leader.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'Server {server} ends the session of client {client}, which is still connected',
   check: check<Ghost, Requests, QuietTail>({

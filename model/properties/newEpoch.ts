@@ -27,6 +27,7 @@ export const newEpochIsLater = {
   mood: 'always',
   sentence:
     'The epoch that a leader proposes is higher than the accepted epochs of the leader and of all servers that have connected to it so far.',
+  protects: 'once',
   harm: 'election',
   damage: 'Server {leader} proposes epoch {epoch}, although {by} has already promised epoch {promised}',
   check: check<Ghost>({

@@ -47,6 +47,7 @@ export const nothingAnsweredIsLost = {
   name: 'nothing answered is lost',
   mood: 'always',
   sentence: 'Every write that a client got an answer to is in the history of each later leader.',
+  protects: 'safety',
   harm: 'lost',
   damage: (p) =>
     p.has('epoch')

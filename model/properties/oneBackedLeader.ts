@@ -28,6 +28,7 @@ export const oneBackedLeader = {
   name: 'one elected leader per round',
   mood: 'always',
   sentence: 'No two servers lead in the same round, each with the votes of a quorum.',
+  protects: 'progress',
   harm: 'election',
   damage: 'Servers {leaders} are both elected in round {round}',
   consequence: 'Two leaders',

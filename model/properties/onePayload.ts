@@ -37,6 +37,7 @@ export const onePayloadAZxid = {
   name: 'one transaction per zxid',
   mood: 'always',
   sentence: 'No two different transactions are proposed with the same zxid.',
+  protects: 'zxid',
   harm: 'disagree',
   damage: twoPayloads,
   check: check<Ghost>({
@@ -57,6 +58,7 @@ export const logMatching = {
   name: 'log matching',
   mood: 'always',
   sentence: 'If two logs both have a zxid, they have the same transaction there.',
+  protects: 'zxid',
   harm: 'disagree',
   damage: twoPayloads,
   check: check<Ghost>({

@@ -28,6 +28,7 @@ export const orderOfVotes = {
   mood: 'always',
   sentence:
     'No vote is both better and worse than another. The better vote has the higher epoch, then zxid, then id. A server answers a voter only if that voter lags behind.',
+  protects: 'progress',
   harm: 'election',
   damage: 'The votes for {votes} each beat the other',
   guards: voteGuards,

@@ -9,6 +9,7 @@ export const prefixConsistency = {
   name: 'prefix consistency',
   mood: 'always',
   sentence: 'Of any two servers that serve, one has applied a prefix of what the other has applied.',
+  protects: 'safety',
   harm: 'disagree',
   damage: (p) =>
     `The history of server {server} differs from the longest applied history${p.has('found') && p.has('expected') ? ': it has {found:zxid} in place of {expected:zxid}' : ''}`,

@@ -38,6 +38,7 @@ export const primaryIntegrity = {
   mood: 'always',
   sentence:
     'If any server ever applies a transaction, every leader of a later epoch has applied it before making its first proposal.',
+  protects: 'safety',
   harm: 'lost',
   damage: 'Server {leader} leads without {entry}, which a server has applied',
   check: check<Ghost, Course>({

@@ -19,6 +19,7 @@ export const localPrimaryOrder = {
   name: 'local primary order',
   mood: 'always',
   sentence: 'A server applies the proposals of a leader in the order in which they were made, without gaps.',
+  protects: 'safety',
   harm: 'disagree',
   damage: (p) => `Server {server} applies {entry} out of order, ${place(p, 'last')}`,
   check: statelessCheck<Course>({
@@ -60,6 +61,7 @@ export const globalPrimaryOrder = {
   name: 'global primary order',
   mood: 'always',
   sentence: 'A server applies the proposals of an older epoch before those of a newer one.',
+  protects: 'safety',
   harm: 'disagree',
   damage: 'Server {server} applies {entry} after {after:zxid}, which has a newer epoch',
   check: statelessCheck<Course>({

@@ -17,6 +17,7 @@ export const quorumBehindDecision = {
   name: 'quorum behind a decision',
   mood: 'always',
   sentence: 'A server becomes leader only with the votes of a quorum, cast in its own round.',
+  protects: 'progress',
   harm: 'election',
   damage: (p) =>
     p.values['round'] === p.values['ownRound']

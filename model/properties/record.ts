@@ -1,6 +1,7 @@
 /** What is declared of a built-in property. Its file has one such record, and `all.ts` lists it. */
 import { type Property, type PropertyDefinition, property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server/server.ts';
+import type { Protected } from '../safetySteps.ts';
 import type { DamageSentence, DamageKind } from './harm.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { type Guards, withGuards } from './guards/guard.ts';
@@ -19,6 +20,7 @@ interface Described {
 /** What must be true, now or in the end. Its check returns `HELD` for each case that it judges, and null where there is none. */
 export interface RequiredProperty extends Described {
   readonly mood: 'always' | 'eventually';
+  readonly protects: Protected;
   readonly harm: DamageKind;
   /** The headline of a violation. */
   readonly damage: DamageSentence;

@@ -46,6 +46,7 @@ export const restartEqualsMemory = {
   mood: 'always',
   sentence:
     'At any moment, a server could restore from its disk every transaction that it has acknowledged. The restored history has no gaps: it is a prefix of the committed transactions, possibly followed by uncommitted ones.',
+  protects: 'kept',
   harm: 'lost',
   damage: (p) =>
     p.has('acked')

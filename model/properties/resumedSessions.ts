@@ -50,6 +50,7 @@ export const onlyOpenSessionsResume = {
   mood: 'always',
   sentence:
     'A client that reconnects keeps its session if the session is still open. Otherwise the client is told that the session has expired.',
+  protects: 'clients',
   harm: 'clients',
   damage: (p) =>
     `Server {server} ${p.why === 'connected' ? 'resumes the ended' : 'reports the expiry of the open'} session of client {client}`,

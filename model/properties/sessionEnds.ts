@@ -21,6 +21,7 @@ export const noOrphans = {
   name: 'no ephemeral outlives its session',
   mood: 'always',
   sentence: 'Once a server has applied the end of a session, it has no ephemeral znode of that session.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'Server {server} keeps an ephemeral znode whose session has ended',
   about: ['trees'],
@@ -49,6 +50,7 @@ export const leaderExpires = {
   name: 'only a leader expires sessions',
   mood: 'always',
   sentence: 'Only a leader that serves ends the session of a silent client.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'Server {server} ends a session although it is not a serving leader',
   check: statelessCheck({
@@ -68,6 +70,7 @@ export const timeoutsRestart = {
   name: 'a new leader restarts each session timeout',
   mood: 'always',
   sentence: 'When a leader begins to serve, it restarts the timeout of every open session from zero.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'Leader {server} does not restart the timeout of each session',
   check: statelessCheck({

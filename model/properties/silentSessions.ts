@@ -47,6 +47,7 @@ export const silentSessionsEnd = {
   mood: 'eventually',
   sentence:
     'Once faults have ended, the session of a silent client expires, and the expiry is committed in time.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'The session of a silent client is still open at {deadlineUs}',
   check: check<Ghost, Predictions, QuietTail>({

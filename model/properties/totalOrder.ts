@@ -16,6 +16,7 @@ export const totalOrder = {
   name: 'total order',
   mood: 'always',
   sentence: 'All servers apply transactions in the same order.',
+  protects: 'safety',
   harm: 'disagree',
   damage: (p) =>
     `Server {server} applies {entry} ${place(p, 'after')}, but the longest applied history has it ${place(p, 'expected')}`,

@@ -47,6 +47,7 @@ export const treeUpkeep = {
   mood: 'always',
   sentence:
     'On each server, the indexes, the tree hash and the quota counts match the znodes. The leader deletes a container or TTL znode if and only if it is due for deletion.',
+  protects: 'clients',
   harm: 'clients',
   damage: (p) =>
     ({

@@ -33,6 +33,7 @@ export const truncationDurability = {
   mood: 'always',
   sentence:
     'TRUNC and SNAP never remove a transaction that the learner has applied, or whose commit counted an acknowledgement from that learner.',
+  protects: 'kept',
   harm: 'lost',
   damage: 'Server {server} has to delete {entry}, which was committed',
   consequence: 'A committed write is lost',

@@ -30,6 +30,7 @@ export const watchFires = {
   mood: 'eventually',
   sentence:
     'Once faults have ended, a connected client is notified in time when a znode that it watches has changed.',
+  protects: 'clients',
   harm: 'clients',
   damage: 'A znode that client {client} watches has changed, and no event has come by {deadlineUs}',
   check: check<

@@ -67,6 +67,7 @@ export const writeAnswered = {
   mood: 'eventually',
   sentence:
     'Once faults have ended, each request is answered in time, unless the server disconnects the client. A leader commits each proposal or steps down, even if its client has gone. A client that keeps trying gets a reply.',
+  protects: 'progress',
   harm: 'stuck',
   damage: (p) =>
     `The faults have ended, and ${

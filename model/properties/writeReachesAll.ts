@@ -41,6 +41,7 @@ export const writeReachesAll = {
   mood: 'eventually',
   sentence:
     'Once faults have ended, each server applies every committed transaction in time. The exception is a server that cannot join the leader because it has already accepted a higher epoch.',
+  protects: 'progress',
   harm: 'stuck',
   about: ['lag'],
   damage: 'The committed write {entry} has not reached all servers by {deadlineUs} (missing on: {servers})',

@@ -66,6 +66,7 @@ export const timeoutsKept = {
   mood: 'eventually',
   sentence:
     'Servers that reach each other elect and synchronise without waiting for a timeout, and stay connected. A silent server is disconnected, and a silent session expires, when its timeout ends. A server cancels a timer once it stops waiting.',
+  protects: 'progress',
   harm: 'stuck',
   damage: (p) =>
     ({

@@ -14,6 +14,7 @@ import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
 import { drawSlowSender } from './disturbances/lateJoiner.ts';
+import { drawBusyClients } from './drawBusyClients.ts';
 import { drawLostConnections } from './drawLostConnections.ts';
 import { withPartitions } from './drawPartitions.ts';
 import { drawFollowUps, drawPlainReads, drawRareSteps } from './drawRareSteps.ts';
@@ -29,16 +30,17 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
   const choices = new RandomChoices(seed, 'story');
   const ids = serversOf(swarm);
   const context: DisturbanceContext = { choices, swarm, ids, number: 0 };
+  const { steps, busyClients } = drawSteps(context, swarm, seed);
   const story: Scenario = {
     zablab: 3,
     name: 'fuzz',
-    ensemble: ensembleOf(swarm, ids.slice(0, swarm.servers + swarm.observers)),
+    ensemble: ensembleOf(swarm, ids.slice(0, swarm.servers + swarm.observers), busyClients),
     network: { latency: swarm.latency },
     disk: swarm.disk,
     handOver: swarm.handOver,
     seed,
     bugs: swarm.bugs,
-    steps: drawSteps(context, swarm, seed),
+    steps,
     ...(swarm.kinds.includes('rejoinsDuringWrites') ? { decisions: drawStalls(context) } : {}),
     ...(swarm.kinds.includes('lateJoiner') ? { decisions: drawSlowSender(context) } : {}),
     until: ms(swarm.busyMs + secondActMs(swarm)),
@@ -49,7 +51,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
 export const serversOf = ({ servers, observers, spare = 0 }: Swarm): readonly number[] =>
   Array.from({ length: servers + observers + spare }, (_, index) => index + 1);
 
-function ensembleOf(swarm: Swarm, ids: readonly number[]): AuthoredServerList {
+function ensembleOf(swarm: Swarm, ids: readonly number[], busyClients: number): AuthoredServerList {
   const { servers, groups, weights, snapCount, counterMax, snapshotSizeFactor } = swarm;
   const { tickTime, initLimit, syncLimit, cnxTimeout, maxNotificationInterval, release, variants } = swarm;
   return {
@@ -69,7 +71,7 @@ function ensembleOf(swarm: Swarm, ids: readonly number[]): AuthoredServerList {
     release,
     ...swarm.ensemble,
     variants,
-    clients: swarm.clients + 1 + (swarm.idleClients ?? 0),
+    clients: swarm.clients + 1 + (swarm.idleClients ?? 0) + busyClients,
   };
 }
 
@@ -124,7 +126,7 @@ const FIRST_ACT_MS_MIN = 2_000;
  * The first act ends with its last fault, and requests come just before faults. In the second act a write must reach all
  * servers, and each client reads its paths.
  */
-function drawSteps(context: DisturbanceContext, swarm: Swarm, seed: string): readonly AuthoredStep[] {
+function drawSteps(context: DisturbanceContext, swarm: Swarm, seed: string) {
   const { choices, ids } = context;
   const { znodes = null, clients, core, tickTime } = swarm;
   const faults = [
@@ -158,7 +160,9 @@ function drawSteps(context: DisturbanceContext, swarm: Swarm, seed: string): rea
   ];
   // A server outside the core can stay paused. It would count as a follower, and keep the last client waiting for ever.
   const mayStayPaused = core.length < ids.length && faults.some((step) => 'pause' in step);
-  return [
+  const faultsMs = timed.flatMap(({ atMs, forMs }) => [atMs, Math.ceil(atMs + forMs)]);
+  const busy = drawBusyClients(swarm, faultsMs, busyMs, seed);
+  const steps: readonly AuthoredStep[] = [
     ...firstAct,
     ...(swarm.spare === undefined
       ? [
@@ -169,6 +173,7 @@ function drawSteps(context: DisturbanceContext, swarm: Swarm, seed: string): rea
           ...writeThroughObserver(swarm),
         ]
       : []),
+    ...busy.steps,
     { at: ms(busyMs), settle: core },
     {
       every: ms(everyMs),
@@ -193,6 +198,7 @@ function drawSteps(context: DisturbanceContext, swarm: Swarm, seed: string): rea
         )
       : auditOf(visitors, znodes.paths, clients + 1)),
   ];
+  return { steps, busyClients: busy.count };
 }
 
 /** Each role must serve its clients. Recovery does not depend on this write: an observer can stay down, as with a damaged file. */

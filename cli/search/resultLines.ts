@@ -277,7 +277,7 @@ const inEachInquiry = {
 const inSomeInquiries: Record<Exclude<keyof InquiryRecord, keyof typeof inEachInquiry>, is.Typed<unknown>> = {
   argument: listOf(
     object({
-      fails: orNull(is.word(...safetySteps)),
+      fails: orNull(is.word(...safetySteps, 'safety', 'progress', 'clients', 'zookeeper')),
       servers: listOf(count),
       texts: listOf(inBothLanguages),
     }),

@@ -1,5 +1,5 @@
 /** The replay of blame: it looks for what a story has done, and stops when it has its answer. */
-import type { SafetyStep } from '../../model/safetySteps.ts';
+import type { Protected } from '../../model/safetySteps.ts';
 import { others } from '../story/resolve/fixes.ts';
 import type { RunDescription as Story } from '../story/resolve/resolved.ts';
 import { checkingOnly } from './checkingOnly.ts';
@@ -16,7 +16,7 @@ export interface Effects {
   /** The time of the last of them. */
   readonly atUs: number;
   /** The false step of the first, if that is a harm to data. */
-  readonly step?: SafetyStep | null | undefined;
+  readonly step?: Protected | null | undefined;
   /** Bugs that are behind another effect of the story. They are tried first. */
   readonly likely?: readonly string[] | undefined;
 }

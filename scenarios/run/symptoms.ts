@@ -2,7 +2,7 @@
 import { originOf } from '../../model/bugs/affected.ts';
 import { breaksByName } from '../../model/bugs/breaks.ts';
 import { claimNamed } from '../../model/properties/all.ts';
-import type { SafetyStep } from '../../model/safetySteps.ts';
+import type { Protected } from '../../model/safetySteps.ts';
 import { LEADERLESS, serverToReturn } from './failure.ts';
 import { propertyOfHarm } from './harm/harm.ts';
 import type { ZabRun } from './runWith.ts';
@@ -37,7 +37,7 @@ export const violatedIn = (run: ZabRun): readonly string[] => violationsIn(run).
  *
  * @param run - It has been played up to the effect. @param effect - A property or a harm. @param step - The false step of that harm.
  */
-export function symptomsIn(run: ZabRun, effect: string, step: SafetyStep | null = null): readonly string[] {
+export function symptomsIn(run: ZabRun, effect: string, step: Protected | null = null): readonly string[] {
   const violations = violationsIn(run);
   const first = Math.min(...violations.map(({ event }) => event));
   const own = [step ?? effect, ...violations.flatMap(({ name, event }) => (event === first ? name : []))];

@@ -1,5 +1,5 @@
-/** An argument is a list of steps: those that held in a run, and last the one that did not. */
-import type { SafetyStep } from '../../model/safetySteps.ts';
+/** An argument is a list of steps: those that held in a run, and then one that did not. Each further harm adds its own false step. */
+import type { Protected, SafetyStep } from '../../model/safetySteps.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { sayInEach } from '../../scenarios/text/translated.ts';
 import type { ProcessId } from '../../sim/index.ts';
@@ -17,15 +17,20 @@ export interface Statement {
 
 export interface Step extends Statement {
   /** The step that is false; null if this one holds. */
-  readonly fails: SafetyStep | null;
+  readonly fails: Protected | null;
   /** Those that it is about. In a false step, the one that made the wrong decision comes first. */
   readonly servers: readonly ProcessId[];
   /** Of a false step: where its values came from. */
   readonly origins: readonly Statement[];
+  /** Of the false step of a violation: what can follow from it. */
+  readonly stake?: Required<LocalText>;
 }
 
 /** Empty if no step is known to be false. */
 export type Argument = readonly Step[];
+
+export const falseStepsOf = (argument: Argument): readonly Protected[] =>
+  argument.flatMap(({ fails }) => fails ?? []);
 
 const say = sayInEach(english, chinese);
 

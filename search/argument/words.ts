@@ -129,7 +129,7 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
   }
 }
 
-const when = (origin: Origin): string =>
+export const when = (origin: Origin): string =>
   origin.isBefore
     ? `after ${deedText(origin)} at ${at(origin.row)}`
     : `at ${at(origin.row)}, when ${deedText(origin)}`;

@@ -2,7 +2,7 @@
 import { configurationOf } from '../../model/configuration/configuration.ts';
 import { asServer } from '../../model/index.ts';
 import { claimNamed } from '../../model/properties/all.ts';
-import type { SafetyStep } from '../../model/safetySteps.ts';
+import type { Protected } from '../../model/safetySteps.ts';
 import { equalValues } from '../../sim/index.ts';
 import { conditionsOf } from '../../scenarios/run/account/conditions.ts';
 import { staysLeaderless } from '../../scenarios/run/account/leaderless.ts';
@@ -38,7 +38,7 @@ export function procedureBehind(
   { run: description, asked }: ResolvedScenario,
   failure: Failure,
   needs: readonly NeededSetting[],
-  step: SafetyStep | null = null,
+  step: Protected | null = null,
 ): Required<LocalText> | null {
   const { property } = failure;
   const { run } = playStory({ run: description }, { property });

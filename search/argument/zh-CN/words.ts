@@ -106,7 +106,7 @@ function deedText({ deed, peer, isFirstStart }: Origin): string {
 }
 
 /** It follows the clause that it explains. */
-const when = (origin: Origin): string =>
+export const when = (origin: Origin): string =>
   `（${origin.isBefore ? '此前在 ' : ''}${at(origin.row)}，${deedText(origin)}）`;
 
 const byWeight = (decision: Decision): string => (isByWeight(decision) ? '（按权重构成法定人数）' : '');

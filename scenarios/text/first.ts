@@ -1,4 +1,4 @@
-/** The sentences that every run needs: English. */
-import { rowsInEnglish } from './narration/rows.ts';
+/** The sentences that the captions of the page's first run need: English. */
+import { electionInEnglish } from './narration/election.ts';
 
-export const firstInEnglish = { ...rowsInEnglish };
+export const firstInEnglish = { ...electionInEnglish };

@@ -9,7 +9,7 @@ export const loadTelling = (language: Language): Promise<Telling> =>
     ? import('./telling.ts').then(({ englishTelling }) => englishTelling)
     : import('./zh-CN/telling.ts').then(({ chineseTelling }) => chineseTelling);
 
-/** @returns The sentences that the first run needs: none about faults, clients, outages, expectations or properties. */
+/** @returns The sentences that the captions of the first run need: those of an election. */
 export const loadFirstTelling = (language: Language): Promise<FirstTelling> =>
   language === 'en'
     ? import('./first.ts').then(({ firstInEnglish: sentences }) => ({ language, sentences }))

@@ -3,7 +3,7 @@ import type { Catalogue } from './catalogue.ts';
 import { expectationsInEnglish } from './expectations.ts';
 import { propertiesInEnglish } from './properties.ts';
 import { verdictsInEnglish } from './narration/verdicts.ts';
-import { firstInEnglish } from './first.ts';
+import { rowsInEnglish } from './narration/rows.ts';
 import { clientFaultsInEnglish } from './narration/clientFaults.ts';
 import { clientsInEnglish } from './narration/clients.ts';
 import { faultsInEnglish } from './narration/faults.ts';
@@ -18,8 +18,8 @@ import { membershipInEnglish } from './narration/membership.ts';
 import { outagesInEnglish } from './outages.ts';
 import { variantsInEnglish } from './variants.ts';
 
-/** About faults, clients, outages and properties: the page loads them after its first run. */
-export const laterInEnglish = {
+export const tellingInEnglish = {
+  ...rowsInEnglish,
   ...propertiesInEnglish,
   ...expectationsInEnglish,
   ...verdictsInEnglish,
@@ -37,8 +37,6 @@ export const laterInEnglish = {
   ...outagesInEnglish,
   ...variantsInEnglish,
 };
-
-export const tellingInEnglish = { ...firstInEnglish, ...laterInEnglish };
 
 export const englishTelling: Catalogue<typeof tellingInEnglish> = {
   language: 'en',

@@ -1,36 +1,28 @@
-/**
- * What a screen reader hears: each step once it has come to rest; while playing at most one key moment in two seconds; a breach at once. The
- * sentences are those that are read.
- */
-import { effect } from '@preact/signals';
+/** The two live regions. The first run needs no announcement, so what fills them is loaded with the words of panels. */
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { weightAt } from '../trace/columns.ts';
+import type { OfLab } from '../state/lab.ts';
+import { reportNotLoaded } from '../state/notLoaded.ts';
 import type { Replay } from '../trace/replay.ts';
-import { passedBreach, announcementAt, verdictAnnouncement, whereAmI } from '../tables/why/announcements.ts';
-import { summaryRequests } from '../state/panelRequests.ts';
-import type { Lab, Shown } from '../state/lab.ts';
-import type { Explained, RunSummary } from '../trace/protocol.ts';
-import type { Speech } from '../words/speech.ts';
-import { verbosity } from '../state/preferences.ts';
-import { propertyLabel } from '../words/propertyLabel.ts';
 
-const REST_MS = 300;
-const PLAYING_MS = 2_000;
-
-export function Announcer({ lab }: { readonly lab: Lab }): JSX.Element {
+export function Announcer({ lab }: OfLab): JSX.Element {
   const polite = useRef<HTMLParagraphElement>(null);
   const assertive = useRef<HTMLParagraphElement>(null);
+  const firstRun = useRef<Replay | null>(null);
+  const first = (firstRun.current ??= lab.replay.value);
+  const { isComplete } = lab.speech.value;
   useEffect(() => {
-    const voice: Voice = {
-      say: (text) => polite.current?.replaceChildren(text),
-      alert: (text) => assertive.current?.replaceChildren(text),
+    if (first === null || !isComplete) return undefined;
+    const voice = {
+      say: (text: string) => polite.current?.replaceChildren(text),
+      alert: (text: string) => assertive.current?.replaceChildren(text),
     };
-    const stops = [announceSteps(lab, voice), announceRuns(lab, voice), announceSummary(lab, voice)];
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, [lab]);
+    const started = import('./announcing.ts').then(
+      ({ announce }) => announce(lab, voice, first),
+      () => reportNotLoaded(lab),
+    );
+    return () => void started.then((stop) => stop?.());
+  }, [lab, first, isComplete]);
   return (
     <>
       <p class="unseen" role="status" aria-live="polite" id="live" ref={polite} />
@@ -38,82 +30,3 @@ export function Announcer({ lab }: { readonly lab: Lab }): JSX.Element {
     </>
   );
 }
-
-interface Voice {
-  readonly say: (text: string) => void;
-  /** At once, whatever is being said. */
-  readonly alert: (text: string) => void;
-}
-
-function announceSteps({ shown, playing, speech, replay, layers }: Lab, { say, alert }: Voice): () => void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let lastMs = Number.NEGATIVE_INFINITY;
-  let before: Shown | null = null;
-  const stop = effect(() => {
-    const at = shown.value;
-    clearTimeout(timer);
-    const last = before;
-    before = at;
-    // `announceRuns` announces a new run.
-    if (at === null || last === null || last.replay !== at.replay || at.replay !== replay.peek()) return;
-    const { breach } = at.replay.summary;
-    if (breach !== null && passedBreach(last.i, at)) {
-      const property = propertyLabel(breach.property, speech.peek());
-      alert(speech.peek().words[at.i === breach.row ? 'brokenHere' : 'broken']({ property }));
-    }
-    // Who led where the run was opened is not true of another place.
-    if (!layers.peek().has('traffic')) say('');
-    const heard = verbosity.value.peek();
-    const isKey = weightAt(at.replay.columns, at.i) === 'key';
-    // Without all traffic, the caption is read.
-    if (!layers.peek().has('traffic') || heard === 'off' || (heard === 'key' && !isKey)) return;
-    if (playing.peek() === null) timer = setTimeout(() => say(announcementAt(at, speech.peek())), REST_MS);
-    else if (isKey && performance.now() - lastMs >= PLAYING_MS) {
-      lastMs = performance.now();
-      say(announcementAt(at, speech.peek()));
-    }
-  });
-  return () => {
-    clearTimeout(timer);
-    stop();
-  };
-}
-
-/** Who leads at the place where another run was opened, and what broke in it. Of the first run of the page the reader reads that anyway. */
-function announceRuns({ replay, shown, speech, explained }: Lab, { say, alert }: Voice): () => void {
-  let last: Replay | null = null;
-  return effect(() => {
-    const run = replay.value;
-    const at = shown.value;
-    if (run === null || at === null || run === last) return;
-    const { capsule, breach } = run.summary;
-    const isBroken = breach !== null || capsule !== null;
-    if (isBroken && !speech.value.isComplete) return; // What is said of a breach is on its way.
-    // A failure opens at its harm, which its explanation finds.
-    const found = explained.value;
-    if (breach !== null && found === null) return;
-    const isHeard = last !== null || isBroken;
-    last = run;
-    if (!isHeard || verbosity.value.peek() === 'off') return;
-    say(verdictAnnouncement(at, speech.peek()));
-    if (isBroken) void announceBreach(run.summary, found, speech.peek()).then(alert, () => undefined);
-  });
-}
-
-/** The card of the breach needs the same code, and reports it if it cannot be loaded. */
-const announceBreach = async (
-  summary: RunSummary,
-  explained: Explained | null,
-  speech: Speech,
-): Promise<string> => {
-  const { breachAnnouncement, breachTexts } = await import('../words/breachTexts.ts');
-  const texts = breachTexts(summary, explained, speech);
-  return texts === null ? '' : breachAnnouncement(texts, speech, explained);
-};
-
-/** Whenever it is asked, whatever is set. */
-const announceSummary = ({ shown, speech }: Lab, { say }: Voice): (() => void) =>
-  effect(() => {
-    const at = shown.peek();
-    if (summaryRequests.value > 0 && at !== null) say(whereAmI(at, speech.peek()));
-  });

@@ -37,7 +37,10 @@ function press(key: string, lab: Lab, event: KeyboardEvent): void {
       ({ runKeyAction }) => runKeyAction(event, selection, lab),
       () => reportNotLoaded(lab),
     );
-  if (key === 'n' || key === 'N') summaryRequests.value++;
+  if (key === 'n' || key === 'N') {
+    lab.wantPanelWords();
+    summaryRequests.value++;
+  }
   if (key === '/') {
     event.preventDefault();
     act.openTab('events');

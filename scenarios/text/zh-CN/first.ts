@@ -1,8 +1,8 @@
-/** The sentences that every run needs: Chinese. */
+/** The sentences that the captions of the page's first run need: Chinese. */
 import type { Translation } from '../catalogue.ts';
 import type { firstInEnglish } from '../first.ts';
-import { rowsInChinese } from '../narration/zh-CN/rows.ts';
+import { electionInChinese } from '../narration/zh-CN/election.ts';
 
 export const firstInChinese: Translation<typeof firstInEnglish> = {
-  ...rowsInChinese,
+  ...electionInChinese,
 };

@@ -3,7 +3,7 @@ import type { Translation } from '../catalogue.ts';
 import { expectationsInChinese } from './expectations.ts';
 import { propertiesInChinese } from './properties.ts';
 import { verdictsInChinese } from '../narration/zh-CN/verdicts.ts';
-import { firstInChinese } from './first.ts';
+import { rowsInChinese } from '../narration/zh-CN/rows.ts';
 import { clientFaultsInChinese } from '../narration/zh-CN/clientFaults.ts';
 import { clientsInChinese } from '../narration/zh-CN/clients.ts';
 import { faultsInChinese } from '../narration/zh-CN/faults.ts';
@@ -18,9 +18,10 @@ import { membershipInChinese } from '../narration/zh-CN/membership.ts';
 import { outagesInChinese } from './outages.ts';
 import { variantsInChinese } from './variants.ts';
 import type { Telling } from '../tellingTypes.ts';
-import type { laterInEnglish, tellingInEnglish } from '../telling.ts';
+import type { tellingInEnglish } from '../telling.ts';
 
-const laterInChinese: Translation<typeof laterInEnglish> = {
+export const tellingInChinese: Translation<typeof tellingInEnglish> = {
+  ...rowsInChinese,
   ...propertiesInChinese,
   ...expectationsInChinese,
   ...verdictsInChinese,
@@ -37,11 +38,6 @@ const laterInChinese: Translation<typeof laterInEnglish> = {
   ...interventionReasonsInChinese,
   ...outagesInChinese,
   ...variantsInChinese,
-};
-
-export const tellingInChinese: Translation<typeof tellingInEnglish> = {
-  ...firstInChinese,
-  ...laterInChinese,
 };
 
 export const chineseTelling: Telling = { language: 'zh-CN', sentences: tellingInChinese };

@@ -125,11 +125,11 @@ describe('what a bundler takes from scenarios', () => {
     ['firstInChinese', 'scenarios/text/zh-CN/first.ts'],
   ])('for %s: not what properties say, and nothing of faults', async (name, from) => {
     const files = await filesFor({ [from]: [name] });
-    expect(files.length).toBeGreaterThan(5);
+    expect(files.join()).toMatch(/narration\/(?:zh-CN\/)?election\.ts/);
     expect(
       within(
         files,
-        /propertySentences|records\/(?!titles)|^model\/properties\/(?!titles|ownTitles)|breaches|explanation|interventionReasons/,
+        /broadcast|synchronization|propertySentences|records\/(?!titles)|^model\/properties\/(?!titles|ownTitles)|breaches|explanation|interventionReasons/,
       ),
     ).toEqual([]);
   });

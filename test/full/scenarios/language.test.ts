@@ -12,8 +12,7 @@ import { propertyName, propertySentence } from '../../../scenarios/text/property
 import type { Telling } from '../../../scenarios/text/tellingTypes.ts';
 import { chinese } from '../../../api/zh-CN/sentences.ts';
 import { english } from '../../../api/sentences.ts';
-import { laterInEnglish } from '../../../scenarios/text/telling.ts';
-import { story as freshFive } from '../../../scenarios/story/builtIn/generated/lessons/fresh-five.ts';
+import { firstInEnglish } from '../../../scenarios/text/first.ts';
 import { Trace } from '../../../sim/index.ts';
 import { everyFault } from '../../scenarios/everyFault.ts';
 
@@ -30,7 +29,7 @@ const allLines = [
 ];
 
 /** Their sentences come later than those of the first run. */
-const comesLater = ({ id }: Line): boolean => Object.hasOwn(laterInEnglish, id);
+const comesLater = ({ id }: Line): boolean => !Object.hasOwn(firstInEnglish, id);
 
 describe('the catalogue of messages', () => {
   it('has the same ids in both languages', () => {
@@ -95,15 +94,6 @@ describe('the catalogue of messages', () => {
           comesLater(line) ? null : tell(line, language),
         );
     }
-  });
-
-  it('has every sentence of the first story of the page among those that come first', () => {
-    const scenario = resolveScenario(freshFive);
-    const trace = new Trace();
-    runScenario(scenario, { trace });
-    // An expectation is no step. The parts of the page that show it load all sentences.
-    const lines = [...narrateAll(scenario, trace.rows())].filter(({ id }) => id !== 'line.asExpected');
-    expect(lines.filter(comesLater)).toEqual([]);
   });
 
   it('has a title and a question in both languages for every story', () => {

@@ -10,6 +10,7 @@ import type { RunParts, ZabRun } from '../scenarios/run/runWith.ts';
 import type { Scenario } from '../scenarios/story/authored/scenario.ts';
 import type { Convergence } from './fuzz/convergence.ts';
 import type { Swarm } from './fuzz/swarm.ts';
+import type { Broken } from './guarantees/guarantee.ts';
 import type { OverlapFacts } from './overlap/facts.ts';
 import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
@@ -80,6 +81,18 @@ export interface WorstFault {
   readonly kept: number;
 }
 
+/** What the search of a story or a `zoo.cfg` has added to it. */
+export interface Tried {
+  /** Of those in `Listed.faults`. */
+  readonly singleFaults: number;
+  /** Stories with two or more added faults. */
+  readonly combinations: number;
+  /** The most faults that one story has got. */
+  readonly faultsMax: number;
+  /** Stories with clients that hold a lock, or read after a `sync`. Without any, nothing is known about these guarantees. */
+  readonly withClients: number;
+}
+
 export interface Outcome {
   readonly account: Account;
   /** The first thing that is bad in it. */
@@ -105,6 +118,13 @@ export interface Outcome {
   /** Only of a guided run. */
   readonly guided?: GuidedCounts;
   readonly levels?: readonly Level[];
+  /** Only in the search of a story or a `zoo.cfg`: its stories that break a guarantee. */
+  readonly counterexamples?: readonly {
+    readonly broken: Broken;
+    readonly failure: Failure;
+    readonly drawn: Drawn;
+  }[];
+  readonly tried?: Tried;
   /** The last branch of a guided run of a user's story. */
   readonly branch?: Drawn;
   /** Only in a search for split brain. */

@@ -4,6 +4,7 @@ import { type Account, type Entry, together } from '../scenarios/run/account/acc
 import { failureEntry, PROPERTIES_JUDGED } from '../scenarios/run/account/accountOf.ts';
 import type { Failure } from '../scenarios/run/failure.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
+import { type Broken, kindOfBroken } from './guarantees/guarantee.ts';
 import { mergeOverlaps, type OverlapTally, overlapsOf, type RunOverlaps } from './overlap/tally.ts';
 import {
   type Drawn,
@@ -11,6 +12,7 @@ import {
   type GuidedCounts,
   type Level,
   type Outcome,
+  type Tried,
   type WorstFault,
 } from './subject.ts';
 import type { FuzzMessage } from './text/fuzz.ts';
@@ -68,6 +70,10 @@ export interface Counts extends Readonly<Record<Counter, number>> {
   readonly guided?: GuidedCounts | undefined;
   /** Only of the search for the fewest faults. */
   readonly levels?: readonly Level[] | undefined;
+  /** Only of the search of a story or a `zoo.cfg`. Of each kind, the run with the fewest faults; the earliest first. */
+  readonly counterexamples?: readonly Counterexample[] | undefined;
+  /** Of that search: what was added to the story in the runs so far. */
+  readonly tried?: Tried | undefined;
 }
 
 export interface FoundFailure {
@@ -82,6 +88,14 @@ export interface FoundFailure {
   readonly isLast?: true;
   /** Only in results of 0.6.0: it is listed, and has not failed its search. */
   readonly isTolerated?: true;
+  /** Only of a run that stands in the table of guarantees. */
+  readonly broken?: Broken;
+}
+
+/** A run that breaks a guarantee. */
+export interface Counterexample extends FoundFailure {
+  readonly drawn: Drawn;
+  readonly broken: Broken;
 }
 
 /** Consecutive runs, as threads send them and files of results keep them. Results of earlier releases lack some fields. */
@@ -145,6 +159,8 @@ export function countsOf(index: number, run: Outcome): Counts {
     slowestRun: end?.kind === 'recoverable' ? index : undefined,
     slowestTickTime: end?.kind === 'recoverable' ? end.tickTime : undefined,
     levels: run.levels && joinedLevels([...run.levels]),
+    counterexamples: run.counterexamples && fewestOf(run.counterexamples.map((found) => ({ ...found, index }))),
+    tried: run.tried,
   };
 }
 
@@ -168,6 +184,10 @@ export function mergeCounts(...all: readonly Counts[]): Counts {
     })).sort((x, y) => y.runs - x.runs || firstOf(x) - firstOf(y) || (reasonOf(x) < reasonOf(y) ? -1 : 1)),
     guided,
     levels: ofAll<'levels', readonly Level[]>(all, 'levels', (a, b) => joinedLevels([...a, ...b])),
+    counterexamples: ofAll<'counterexamples', readonly Counterexample[]>(all, 'counterexamples', (a, b) =>
+      fewestOf([...a, ...b]),
+    ),
+    tried: ofAll(all, 'tried', bothTried),
   });
 }
 
@@ -195,6 +215,8 @@ export function tallyOf(chunk: Chunk): Tally {
     slowestTickTime: chunk.slowestTickTime,
     entries: [...account, ...bad].map((entry) => ({ from, entry })),
     levels: chunk.levels,
+    counterexamples: chunk.counterexamples,
+    tried: chunk.tried,
     groups: joinedGroups(failures.map(groupOf)),
     harmed: failures.find(({ harm }) => harm !== undefined),
     last: failures.find(({ isLast }) => isLast),
@@ -218,6 +240,21 @@ export const merge = (...all: readonly Tally[]): Tally =>
   });
 
 export const accountOfTally = ({ entries }: Tally): Account => together(entries.map(({ entry }) => entry));
+
+const fewestOf = (all: Counterexample[]): readonly Counterexample[] =>
+  joined(
+    all,
+    ({ index }) => index,
+    ({ broken }) => kindOfBroken(broken),
+    (earliest, later) => (later.broken.faults < earliest.broken.faults ? later : earliest),
+  ).sort((a, b) => a.index - b.index || (kindOfBroken(a.broken) < kindOfBroken(b.broken) ? -1 : 1));
+
+export const bothTried = (a: Tried, b: Tried): Tried => ({
+  singleFaults: a.singleFaults + b.singleFaults,
+  combinations: a.combinations + b.combinations,
+  faultsMax: Math.max(a.faultsMax, b.faultsMax),
+  withClients: a.withClients + b.withClients,
+});
 
 const joinedLevels = (levels: Level[]): readonly Level[] =>
   joined(

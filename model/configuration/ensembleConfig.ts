@@ -177,6 +177,8 @@ export interface InitialDisk {
   readonly zxid?: Zxid;
   /** The log in full, as ranges of zxids that rise, instead of what `zxid` implies. */
   readonly log?: readonly { readonly from: Zxid; readonly to: Zxid }[];
+  /** The transactions of its snapshot, which precede those of `log`, instead of what `zxid` implies. */
+  readonly snapshot?: readonly { readonly from: Zxid; readonly to: Zxid }[];
 }
 
 /** The argument of a `start` or `restart` in a story: what this start changes in the server's settings. */

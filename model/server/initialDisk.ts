@@ -18,7 +18,9 @@ import type { ZabStored } from './message.ts';
 import { counterOf, epochOf, makeZxid, type Zxid, zxidAsPair } from '../zxid.ts';
 
 /** Up to this many transactions an implied log is written out; beyond, a snapshot stands for them. */
-const LOG_LENGTH_MAX = 1_000;
+export const IMPLIED_LOG_MAX = 1_000;
+
+type Ranges = NonNullable<InitialDisk['log']>;
 
 /** @returns What is on the disk before the first start: nothing on that of a fresh server, or of a client. */
 export function initialDiskOf(
@@ -31,13 +33,15 @@ export function initialDiskOf(
     return { log: SharedLog.empty<ZabStored>(), cells: {}, files: {} };
   const { disk } = member;
   const { zxid = 0, currentEpoch, acceptedEpoch } = disk;
-  const zxids = disk.log === undefined ? impliedLog(zxid) : zxidsOf(disk.log);
-  const base = disk.log === undefined && zxids.length === 0 && zxid > 0 ? zxid : 0;
+  const transactions = transactionsOf(disk);
+  const zxids = zxidsOf(transactions.log);
+  const base =
+    disk.log === undefined && zxids.length === 0 && zxid > 0 ? zxid : (disk.snapshot?.at(-1)?.to ?? 0);
   let log = SharedLog.empty<ZabStored>();
   for (const [index, each] of zxids.entries()) log = log.append(stored(priorRecord(each), index === 0));
   const { startsWithSnapshot } = rulesOf(member.release ?? release);
   const isUsed = base > 0 || zxids.length > 0 || (zxid >= 0 && startsWithSnapshot);
-  const snapshot: Snapshot = { type: 'snapshot', zxid: base, tree: treeAt(base) };
+  const snapshot: Snapshot = { type: 'snapshot', zxid: base, tree: treeOf(transactions.snapshot) };
   const current = currentEpoch ?? epochOf(Math.max(0, zxids.at(-1) ?? base));
   return {
     log,
@@ -58,16 +62,22 @@ const stored = (record: LogRecord, opensFile: boolean): StoredRecord => ({
 export const priorRecord = (zxid: Zxid): LogRecord =>
   recordOf(zxid, 0, { type: 'set', session: '', path: `/${zxidAsPair(zxid)}`, value: zxidAsPair(zxid) });
 
-function impliedLog(zxid: Zxid): readonly Zxid[] {
-  const count = zxid > 0 ? counterOf(zxid) : 0;
-  if (count > LOG_LENGTH_MAX) return [];
-  return Array.from({ length: count }, (_, index) => makeZxid(epochOf(zxid), index + 1));
+/** @returns What a last zxid says of its own epoch. Of an epoch that is too long to spell out, that is its last transaction only. */
+export function impliedRanges(zxid: Zxid): Ranges {
+  if (zxid <= 0 || counterOf(zxid) === 0) return [];
+  return [{ from: counterOf(zxid) > IMPLIED_LOG_MAX ? zxid : makeZxid(epochOf(zxid), 1), to: zxid }];
 }
 
-function zxidsOf(ranges: NonNullable<InitialDisk['log']>): readonly Zxid[] {
+/** @returns The transactions of a disk before the first start. */
+export function transactionsOf({ zxid = 0, snapshot, log }: InitialDisk): { snapshot: Ranges; log: Ranges } {
+  if (snapshot !== undefined || log !== undefined) return { snapshot: snapshot ?? [], log: log ?? [] };
+  const implied = impliedRanges(zxid);
+  return counterOf(zxid) > IMPLIED_LOG_MAX ? { snapshot: implied, log: [] } : { snapshot: [], log: implied };
+}
+
+function zxidsOf(ranges: Ranges): readonly Zxid[] {
   return ranges.flatMap(({ from, to }) => Array.from({ length: to - from + 1 }, (_, index) => from + index));
 }
 
-/** A snapshot so far along that its history is not spelled out holds its last transaction only. */
-const treeAt = (zxid: Zxid) =>
-  zxid === 0 || counterOf(zxid) === 0 ? emptyTree() : applyToTree(emptyTree(), priorRecord(zxid));
+const treeOf = (ranges: Ranges) =>
+  zxidsOf(ranges).reduce((tree, zxid) => applyToTree(tree, priorRecord(zxid)), emptyTree());

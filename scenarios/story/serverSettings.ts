@@ -1,5 +1,6 @@
-/** Settings of one server: `start.4=0.5s`, `zxid.2=1.9`, `epoch.1=2`, `round.3=6`, `role.5=observer`, `weight.3=0`. */
+/** Settings of one server: `start.4=0.5s`, `zxid.2=1.9`, `log.2=1.1-1.5,2.1`, `epoch.1=2`, `round.3=6`, `role.5=observer`, `weight.3=0`. */
 import { epochOf, makeZxid, type Zxid, zxidAsPair } from '../../model/index.ts';
+import { caught } from '../../sim/data/thrown.ts';
 import { duration } from '../text/format.ts';
 import { type Path, ScenarioError } from '../text/mistakes/scenarioError.ts';
 import type { AuthoredServer, AuthoredServerList } from './authored/authoredEnsemble.ts';
@@ -16,7 +17,7 @@ import { posedText } from './posedTexts.ts';
 import { unknownWord } from './words/wordProblem.ts';
 
 /** In the order in which they are applied: a server is added before it gets a disk. */
-export const serverFacts = ['role', 'zxid', 'epoch', 'round', 'start', 'weight'] as const;
+export const serverFacts = ['role', 'zxid', 'log', 'epoch', 'round', 'start', 'weight'] as const;
 type ServerFact = (typeof serverFacts)[number];
 
 export interface ServerSetting {
@@ -70,8 +71,10 @@ function change(scenario: Scenario, setting: ServerSetting, all: readonly Server
     };
   }
   const epoch = all.findLast((other) => other.fact === 'epoch' && other.server === id);
+  const hasZxid = all.some((other) => other.fact === 'zxid' && other.server === id);
   const changed = (server: AuthoredServer): AuthoredServer => {
     if (fact === 'round') return { ...server, logicalClock: Math.max(0, countIn(value, 1, path) - 1) };
+    if (fact === 'log') return withLog(server, value, hasZxid, path);
     if (fact === 'epoch') return withEpoch(server, countIn(value, 0, path), path);
     return withZxid(
       server,
@@ -112,6 +115,15 @@ function withZxid(server: AuthoredServer, zxid: Zxid): AuthoredServer {
     ...others
   } = server;
   return zxid === 0 ? others : { ...others, zxid: zxidAsPair(zxid) };
+}
+
+/** A log replaces the whole disk, too. A zxid that is set beside it must be its last. */
+function withLog(server: AuthoredServer, ranges: string, hasZxid: boolean, path: Path): AuthoredServer {
+  const log = ranges.split(',').map((range) => range.trim());
+  const logged = { ...(hasZxid ? server : withZxid(server, 0)), log };
+  const disk = caught(ScenarioError, () => resolveInitialDisk(logged, path));
+  if (disk instanceof ScenarioError) throw new ScenarioError(path, disk.problem);
+  return logged;
 }
 
 function withEpoch(server: AuthoredServer, epoch: number, path: Path): AuthoredServer {

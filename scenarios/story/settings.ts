@@ -132,7 +132,8 @@ export function settingNamed(word: string): SettingKey | null {
 
 /** @returns Whether a comma in its value separates the items of one list. */
 export const isListSetting = (word: string): boolean =>
-  ['variants', 'fixes', 'spare', 'groups', 'notSimulated'].includes(settingNamed(word) ?? '');
+  ['variants', 'fixes', 'spare', 'groups', 'notSimulated'].includes(settingNamed(word) ?? '') ||
+  serverKeyIn(word)?.fact === 'log';
 
 /** What can be set, in the words of `--set`. */
 export const settingKeys: readonly string[] = [

@@ -101,6 +101,7 @@ export const runCommand = {
         'groups=1,2,3|4,5,6  weight.3=0':
           'hierarchical quorums: two groups of servers, and the weight of server 3',
         'zxid.2=1.9  epoch.1=2': 'the initial disks: the last zxid of server 2, and the epoch of server 1',
+        'log.2=1.1-1.3,2.1': 'the whole log of server 2',
         'variants=NAME': 'injects the bug NAME; "variants=" removes all injected bugs',
       },
     },

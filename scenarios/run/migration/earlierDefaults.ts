@@ -8,6 +8,7 @@ import { bugStoryNamed } from '../../story/builtIn/bugStoryNamed.ts';
 import { changed } from '../../story/parts.ts';
 import { type ReleaseAndBugs, withReleaseAndBugs } from '../../story/resolve/releaseAndBugs.ts';
 import { EARLIER_RELEASE, withEarlierNeighbours } from './earlierNeighbours.ts';
+import { withEarlierLogs } from './earlierLogs.ts';
 
 /** For the ensemble, for a server, or for a start. */
 function namesRelease({ ensemble, steps }: Scenario): boolean {
@@ -54,7 +55,7 @@ export function withEarlierDefaults(story: Scenario, { zablab, run, usualBugs }:
   if (!isEarlier) return story;
   const hadFixes = ran?.release !== undefined && ran.bugs === undefined;
   return withEarlierNeighbours(
-    withReleaseAndBugs(story, earlierReleaseAndBugs(story, hadFixes ? 'fixed' : usualBugs)),
+    withReleaseAndBugs(withEarlierLogs(story), earlierReleaseAndBugs(story, hadFixes ? 'fixed' : usualBugs)),
   );
 }
 

@@ -55,6 +55,8 @@ export class Outline {
   readonly elections = new Elections();
   private entries: Ranked[] = [];
   private readonly begun = new Map<string, Ranked>();
+  /** The round in which each server first voted. Only a story can make it higher than 1. */
+  private readonly firstRounds = new Map<ProcessId, number>();
 
   get length(): number {
     return this.entries.length;
@@ -63,6 +65,8 @@ export class Outline {
   /** @param isAwaited - A step of the story has waited for it, so it stays. */
   add(line: Line, isAwaited: boolean): void {
     const election = this.elections.note(line);
+    if (line.id === 'line.started' || line.id === 'line.roundStarted')
+      if (!this.firstRounds.has(line.node)) this.firstRounds.set(line.node, line.params.round);
     const [part, name = ''] = sequelOf(line) ?? [];
     const begun = part === 'completes' ? this.begun.get(name) : undefined;
     if (begun !== undefined) {
@@ -70,10 +74,18 @@ export class Outline {
       this.begun.delete(name);
     }
     if (line.weight !== 'key' || isPlainPass(line)) return;
-    const rank = isAwaited ? -1 : part === 'begins' || line.id === 'line.asExpected' ? 0 : rankOf(line);
+    const stays = isAwaited || this.adoptsPosedRound(line);
+    const rank = stays ? -1 : part === 'begins' || line.id === 'line.asExpected' ? 0 : rankOf(line);
     const entry = { line, election, rank };
     if (part === 'begins' && !isAwaited) this.begun.set(name, entry);
     this.entries.push(entry);
+  }
+
+  /** A story that begins with unequal rounds is about how the servers level them. */
+  private adoptsPosedRound(line: Line): boolean {
+    if (line.id !== 'line.roundAdopted') return false;
+    const { round } = line.params;
+    return (this.firstRounds.get(line.node) ?? 1) < round && [...this.firstRounds.values()].includes(round);
   }
 
   /**

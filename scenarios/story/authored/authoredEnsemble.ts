@@ -9,7 +9,7 @@ export type AuthoredZxid = string | number;
 export interface AuthoredInitialDisk {
   /** Last transaction in its log; -1 for an empty database that is not to be trusted (ZOOKEEPER-261). */
   readonly zxid?: AuthoredZxid;
-  /** The log in full: `"1.1-1.5"`, or several such ranges, rising. Without it, all of the epoch of `zxid` up to there. */
+  /** The log in full: `"1.1-1.5"`, or several such ranges, rising. Without it, the epoch of `zxid` continues the history of the other servers. */
   readonly log?: string | readonly string[];
   /** Last epoch whose leader it accepted; by default the epoch of its last transaction. */
   readonly currentEpoch?: number;

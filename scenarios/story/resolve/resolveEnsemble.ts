@@ -7,6 +7,7 @@ import {
   type ListedMember,
 } from '../../../model/index.ts';
 import type { AuthoredEnsemble, AuthoredServer, AuthoredServerList } from '../authored/authoredEnsemble.ts';
+import { withContinuedHistory } from './continuedHistories.ts';
 import { resolveInitialDisk } from './resolveInitialDisk.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { membersNamed, requireServer } from './servers.ts';
@@ -84,10 +85,12 @@ function listedEnsemble(
     return { id, role: roles[index] ?? 'participant', ...place };
   });
   const inOrder = members.toSorted((a, b) => a.id - b.id);
+  const written = listed.map((server, index) => resolveInitialDisk(server, serverPath(ensemble, index)));
+  const disks = inOrder.map(({ id }) => written[ids.indexOf(id)] ?? {});
   const servers = listed.map((server, index): EnsembleServer => {
     const path = serverPath(ensemble, index);
     return merged(members[index] as ListedMember, {
-      disk: resolveInitialDisk(server, path),
+      disk: withContinuedHistory(written[index] ?? {}, disks),
       logicalClock: server.logicalClock ?? 0,
       ...(server.release === undefined ? {} : { release: releaseMeant(server.release) }),
       ...(server.members === undefined

@@ -50,6 +50,7 @@ export const runHelp: Help<typeof runCommand> = {
         'role.4=observer': '加入一台观察者，或把一台服务器改为观察者',
         'groups=1,2,3|4,5,6  weight.3=0': '分层的法定人数',
         'zxid.2=1.9  epoch.1=2': '服务器最初在磁盘上的内容',
+        'log.2=1.1-1.3,2.1': '服务器 2 的完整日志',
         'variants=NAME': '注入名为 NAME 的缺陷；“variants=” 去掉所有注入的缺陷',
       },
     },

@@ -15,8 +15,6 @@ export const english = {
     `${p.lines === 1 ? 'The last line repeats' : `The last ${p.lines} lines repeat`} ${p.times === 1 ? 'once more' : `${grouped(p.times)} more times`}`,
   'run.repeatsAbove': (p: { lines: number }) =>
     `${grouped(p.lines)} more ${p.lines === 1 ? 'line repeats one' : 'lines repeat those'} above`,
-  'run.acts': () => 'bug acts',
-  'run.actsAt': (p: { at: string; text: string }) => `at ${p.at}: ${p.text}`,
   'next.explain': () => 'only the causes, and the story',
   'run.answer': () => 'answer',
   'run.leader': () => 'leader',

@@ -9,6 +9,8 @@ import { reasonTexts, waitingTexts, waitingWords } from '../../scenarios/run/wai
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
 import type { Advice } from './remedy.ts';
+import type { FailureRecord } from './report/record.ts';
+import { recordMessage } from './report/texts.ts';
 import { bugOfAbsence } from '../../scenarios/run/bugOfAbsence.ts';
 import { returnOf } from '../../scenarios/run/failure.ts';
 
@@ -76,6 +78,28 @@ export function repairHint({ atEnd }: Waits, advice: Advice | null, context: Con
   const isOpen = atEnd.length > 0 && !advice?.repair && advice?.remedy?.kind !== 'action';
   const label = context.text({ id: 'run.remedy', params: { use: 'repair' } });
   return [label, isOpen ? [waitingWords[context.language].repair] : []];
+}
+
+/** @returns The record, with the advice for its row `remedy`. */
+export function withAdvice<Told extends FailureRecord>(
+  record: Told,
+  waits: Waits,
+  advice: Advice | null,
+  context: Context,
+): Told {
+  const { text = null, price = [], repair = null, command = null } = advice ?? {};
+  const repairs = [...(repair === null ? [] : [repair]), ...repairHint(waits, advice, context)[1]];
+  const labelled = (id: 'record.price' | 'record.repair') => (text: string) =>
+    context.text(recordMessage(id, { text }));
+  return {
+    ...record,
+    advice: {
+      remedies: text === null ? [] : [text],
+      price: price.map(labelled('record.price')),
+      repairs: repairs.map(labelled('record.repair')),
+      command,
+    },
+  };
 }
 
 /** @returns The field `waiting` of `--json`. */

@@ -10,7 +10,6 @@ import { locationOf } from '../live/programs/places.ts';
 import { fullName } from '../output/propertyText.ts';
 import { inquiryPart } from '../output/report/inquiry.ts';
 import type { FailureRecord } from '../output/report/record.ts';
-import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
 import type { Found } from '../../search/driver.ts';
@@ -72,7 +71,11 @@ function briefFailure(
 /** @returns The record without `saved`, `commands` and `link`: the caller saves the failure. */
 export async function failureOf(found: Found, wording: Wording, context: Context): Promise<FailureRecord> {
   const { group, drawn, shrunk, story, examined } = found;
-  const brief = { ...briefFailure(found, wording, context), facts: factsOf(found, wording, context) };
+  const brief = {
+    ...briefFailure(found, wording, context),
+    facts: factsOf(found, wording, context),
+    blameNotes: noKnownBugTexts(found, context),
+  };
   if (examined === null) return brief;
   const { exhibit, procedure, faults } = examined;
   const { continuations } = shrunk ?? {};
@@ -101,7 +104,7 @@ export function programPart(
   shown: string,
   { drawn, shrunk, story, examined }: Found,
   context: Context,
-): Pick<FailureRecord, 'file' | 'position' | 'condition'> {
+): Pick<FailureRecord, 'file' | 'position' | 'condition' | 'faults'> {
   const faultsOf = ({ steps }: Scenario): number =>
     steps.filter((step) => !('expect' in step)).slice(drawn.kept).length;
   const params = {
@@ -110,10 +113,8 @@ export function programPart(
     isShrunk: shrunk !== null,
     isInStory: drawn.kept > 1,
   };
-  return {
-    ...placeIn(shown, examined?.exhibit.place ?? null),
-    condition: context.text({ id: 'program.needs', params }),
-  };
+  const condition = context.text({ id: 'program.needs', params });
+  return { ...placeIn(shown, examined?.exhibit.place ?? null), condition, faults: [condition] };
 }
 
 /** @param place - As the result of a program has it. */
@@ -144,10 +145,8 @@ function shrunkMessage({ group, drawn, shrunk, stopped, fault, examined }: Found
   return { id: 'fuzz.notShrunk', params: { why } };
 }
 
-function factsOf(found: Found, { isDetailed }: Wording, context: Context): readonly Block[] {
-  const { group, drawn, shrunk, story, examined } = found;
+function noKnownBugTexts({ group, shrunk, story, examined }: Found, context: Context): readonly string[] {
   const { mistake, knownBug, procedure, faults = [] } = examined ?? {};
-  const label = (id: 'fuzz.program' | 'fuzz.shrunk'): string => context.text({ id, params: {} });
   // A release may have bugs that later ones have repaired.
   const release = releaseMeant(story.ensemble.release);
   const isUnknown =
@@ -157,11 +156,13 @@ function factsOf(found: Found, { isDetailed }: Wording, context: Context): reado
     examined.budgetRanOut !== true &&
     isBuiltIn(group.first.failure) &&
     fixesAfter(release).length > 0;
+  return isUnknown ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [];
+}
+
+function factsOf(found: Found, { isDetailed }: Wording, context: Context): readonly Block[] {
+  const { drawn, shrunk } = found;
+  const label = (id: 'fuzz.program' | 'fuzz.shrunk'): string => context.text({ id, params: {} });
   return [
-    [
-      context.text(recordMessage('record.mistake')),
-      isUnknown ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [],
-    ],
     [label('fuzz.program'), drawn.program === undefined ? [] : [drawn.program]],
     // A reader must know if the story may have steps that do not matter.
     [label('fuzz.shrunk'), isDetailed || !shrunk?.isDone ? [context.text(shrunkMessage(found))] : []],

@@ -24,7 +24,6 @@ import { Interruption } from '../terminal/errors.ts';
 import { caught } from '../../sim/data/thrown.ts';
 import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
 import { commandOnFile, shellWords } from '../terminal/oneLine.ts';
-import type { Block } from '../terminal/table.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
 import { programPart } from './failureRecord.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
@@ -108,14 +107,22 @@ export function withFiles(
     shortest: faults ? shellWords(['zablab', 'run', program, '--story', faults, ...rerun]) : null,
     replay: commandOnFile('replay', saved),
     shrink: mayGoOn && saved ? `${commandOnFile('shrink', saved)} ${shellWords(limits)}`.trim() : null,
+    explain: commandOnFile('explain', saved),
     view: commandOnFile('view', saved),
   };
   const own = origin.cases?.[drawn.case?.index ?? 0];
   const answer = own && shrunk ? answerFor(own, story, property) : null;
+  const condition = answer && say(answer, context.language);
   return {
     ...told,
-    facts: [...otherBugBlocks(origin, examined, first, context), ...(told.facts ?? [])],
-    condition: answer === null ? (told.condition ?? null) : say(answer, context.language),
+    // JSON has one condition. The report also keeps the one that the faults replace.
+    blameNotes: [
+      ...otherBugTexts(origin, examined, first, context),
+      ...(told.blameNotes ?? []),
+      ...(told.condition?.split(' · ') ?? []),
+    ],
+    condition: condition ?? told.condition ?? null,
+    ...(condition !== null && { faults: [condition] }),
     ...(program === null ? {} : programPart(program, found, context)),
     saved,
     commands,
@@ -143,26 +150,25 @@ function keptInHaste(
 }
 
 /** The release of a bug has other bugs, too. */
-function otherBugBlocks(
+function otherBugTexts(
   { bug: asked }: Origin,
   { mistake, knownBug }: Examined,
   { harm: sought, drawn }: FoundFailure,
   context: Context,
-): readonly Block[] {
+): readonly string[] {
   const names = mistake === null ? (knownBug?.names ?? []) : (mistake.known?.names ?? mistake.switchedOn);
   const isNamed = (bug: string): boolean =>
     names.some((name) => (bugNamed(name)?.name ?? name) === (bugNamed(bug)?.name ?? bug));
-  const label = context.text(guidedMessage('guided.asked'));
   // One bug can lead to the harm, and another to the violation that follows.
   const { bug } = typeof drawn?.cause === 'object' && 'bug' in drawn.cause ? drawn.cause : {};
   if (bug !== undefined && sought === undefined && !isNamed(bug))
-    return [[label, [context.text(guidedMessage('guided.alsoBug', { bug }))]]];
+    return [context.text(guidedMessage('guided.alsoBug', { bug }))];
   if (asked === undefined || names.length === 0 || isNamed(asked)) return [];
   const messages = [
     guidedMessage('guided.otherBug', { asked, found: list(names, context.language) }),
     ...(sought === undefined ? [] : [guidedMessage('guided.otherSeed')]),
   ];
-  return [[label, messages.map((message) => context.text(message))]];
+  return messages.map((message) => context.text(message));
 }
 
 /** @returns What a file of results keeps of a failure. */

@@ -36,6 +36,6 @@ export function remedyFor(failing: Scenario): Required<LocalText> | null {
   const { price } = diagnosis.remedy;
   return inEachLanguage((language) => {
     const params = { text: say(text, language), price: price.map((one) => say(one, language)) };
-    return tell(recordMessage('record.remedy', params), language);
+    return tell(recordMessage('record.withPrice', params), language);
   });
 }

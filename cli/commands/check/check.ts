@@ -36,7 +36,6 @@ import {
   type Layout,
   layoutOf,
   recordLines,
-  repeatLines,
 } from '../../output/report/text.ts';
 import { checkOne, failureSoFar } from './checkOne.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -210,24 +209,21 @@ function linesOf(
   ];
 }
 
-const REPORT_LINES = 25;
-
 /** The first line of the report stands beside the name. A cause that an earlier file has shown is not told again. */
 function reportLines(
   checked: Judged,
   first: FailureRecord,
   done: readonly CheckResult[],
   name: string,
-  whole: Layout,
+  layout: Layout,
   context: Context,
 ): readonly string[] {
   const [headline = '', ...others] = headlinesOf(first, context);
-  const top = [`${whole.paint.red('✗')} ${name}  ${oneLine(headline)}`, ...headlineLines(others, whole)];
-  const cause = whole.isDetailed === true ? null : causeOf(first);
+  const top = [`${layout.paint.red('✗')} ${name}  ${oneLine(headline)}`, ...headlineLines(others, layout)];
+  const cause = layout.isDetailed === true ? null : causeOf(first);
   const earlier = done.find(
     (one) => one.kind === 'judged' && one.failures.some((other) => causeOf(other) === cause),
   );
-  const layout = whole.isDetailed === true ? whole : { ...whole, room: REPORT_LINES - 1 };
   if (cause !== null && earlier !== undefined && earlier !== checked) {
     const rest = { ...checked, failures: checked.failures.filter((one) => causeOf(one) !== cause) };
     const above = context.text(recordMessage('record.causeAbove', { name: earlier.shown }));
@@ -235,15 +231,11 @@ function reportLines(
       ...top.slice(0, 1),
       ...[above, repeatOf(checked, first)].map((line) => `  ${oneLine(line)}`),
       ...recordLines({ ...rest, failures: rest.failures.filter(({ inquiry }) => inquiry) }, layout, context),
-      ...(rest.failures.some(({ toAccept }) => toAccept) ? [] : acceptLines(checked, whole, context)),
     ];
   }
-  const closing = [...repeatLines(checked.failures, whole, context), ...acceptLines(checked, whole, context)];
-  const taken =
-    top.length + closing.length + Math.floor(widthOf(`✗ ${name}  ${headline}`) / (whole.columns + 1));
   return [
     ...top,
-    ...belowHeadlines(checked, first, taken, layout, context),
+    ...belowHeadlines(checked, first, layout, context),
     ...recordLines(checked, layout, context, 1),
     '',
   ];

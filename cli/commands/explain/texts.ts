@@ -6,7 +6,6 @@ import { chinese } from './zh-CN/texts.ts';
 const timeout = (ms: number): string => duration(ms * 1_000);
 
 export const english = {
-  'next.see': () => 'try it',
   'election.label': (p: { number: number | null }) =>
     p.number === null ? 'elections' : `election ${p.number}`,
   'election.none': () => 'No server won an election.',

@@ -31,6 +31,7 @@ export function recordOf(finding: Finding, context: Context): FailureRecord {
     ...about,
     sentence: titleOf(finding, context),
     condition: sentence,
+    faults: [sentence],
     runs,
     facts: [
       [label('test'), test === null ? [] : [shown(test)]],

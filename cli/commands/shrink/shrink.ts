@@ -176,6 +176,7 @@ function shrunkRecord(
     attempts,
     eventsBefore,
     eventsAfter,
+    hasHarm: (shrunk.continuations ?? 0) > 0 && (shrunk.harms?.length ?? 0) > 0,
   });
   return {
     ...record,

@@ -19,8 +19,11 @@ export const english = {
     attempts: number;
     eventsBefore: number;
     eventsAfter: number;
+    hasHarm: boolean;
   }) =>
-    `from ${count(p.before, 'step')} to ${p.after}, from ${grouped(p.eventsBefore)} events to ${grouped(p.eventsAfter)}, in ${count(p.attempts, 'attempt')}`,
+    p.after > p.before
+      ? `to ${count(p.after, 'step')} and ${grouped(p.eventsAfter)} events, in ${count(p.attempts, 'attempt')}. Your story has only ${count(p.before, 'step')}, but this one ${p.hasHarm ? 'goes on until it does harm' : 'writes out each step that they stand for'}`
+      : `from ${count(p.before, 'step')} to ${p.after}, ${p.eventsAfter > p.eventsBefore ? `with ${grouped(p.eventsAfter)} events` : `from ${grouped(p.eventsBefore)} events to ${grouped(p.eventsAfter)}`}, in ${count(p.attempts, 'attempt')}`,
   'shrink.interrupted': (p: { lacks: HarmName | null }) =>
     p.lacks === null
       ? 'Interrupted. The shortest story so far:'

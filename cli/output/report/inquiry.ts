@@ -9,8 +9,14 @@ import type { Failure } from '../../../scenarios/run/failure.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { storyToPaste } from '../../../search/shrink/storyToPaste.ts';
+import { actionIn, verbOf } from '../../../scenarios/story/parts.ts';
+import type { Language } from '../../../scenarios/text/language.ts';
+import { whatOf } from '../../../search/added/answer.ts';
+import { beginsFault } from '../../../search/faultLimits.ts';
+import { whatOf as inEnglish } from '../../../search/text/answer.ts';
+import { whatOf as inChinese } from '../../../search/text/zh-CN/answer.ts';
+import { tell } from '../../terminal/language/message.ts';
 import type { Context } from '../../terminal/context.ts';
-import { unbroken } from '../../terminal/width.ts';
 import { realOutageTexts } from '../outages.ts';
 import { knownBugTexts } from '../releaseText.ts';
 import { argumentEntry, argumentRecord } from './argument.ts';
@@ -53,7 +59,7 @@ export function inquiryPart(
   { story, failure, isWhole = false, kept = 0, continuations, sought }: Told,
   { language }: Pick<Context, 'language'>,
 ): Pick<Inquiry, 'explanation' | 'knownBug' | 'outage'> &
-  Required<Pick<FailureRecord, 'inquiry' | 'values'>> {
+  Required<Pick<FailureRecord, 'inquiry' | 'values' | 'faults'>> {
   // The requests of a program are no story to read.
   const linesMax = isWhole && story.recorded === undefined ? Number.POSITIVE_INFINITY : STORY_LINES_MAX;
   const isPasted =
@@ -81,22 +87,41 @@ export function inquiryPart(
     explanation,
     outage,
     values: serverLines(explanation.servers, language),
+    faults: faultTexts(story, language),
     knownBug,
   };
 }
 
-type Failed = Pick<FailureRecord, 'sentence' | 'inquiry' | 'knownBug' | 'commands' | 'label' | 'outage'>;
+/** A longer list says no more than the story below it. */
+const FAULTS_MAX = 6;
 
-/** @returns The first lines of a report: the harms; without one, the damage. A claim of the user is its own harm. */
+function faultTexts({ steps }: Scenario, language: Language): readonly string[] {
+  const faults = steps.filter(beginsFault);
+  const named = faults.slice(0, FAULTS_MAX).map((step) => {
+    const target = actionIn(step)[verbOf(step)];
+    const hasNames = 'partition' in step || [target].flat().every((part) => typeof part !== 'object');
+    return hasNames ? (language === 'en' ? inEnglish : inChinese)(whatOf(step)) : verbOf(step);
+  });
+  const message = recordMessage('record.faultsOfStory', { faults: faults.length, named });
+  return faults.length === 0 ? [] : [tell(message, language)];
+}
+
+type Failed = Pick<
+  FailureRecord,
+  'sentence' | 'inquiry' | 'knownBug' | 'commands' | 'label' | 'outage' | 'claims'
+>;
+
+/** @returns The first lines of a report: the harms; without one, the damage. A claim of the user is its own harm, and comes first also if it held. */
 export function headlinesOf(
-  { sentence, inquiry, label }: Failed,
+  { sentence, inquiry, label, claims }: Failed,
   { language }: Pick<Context, 'language'>,
 ): readonly string[] {
   const harms = (inquiry?.harms ?? []).map(({ text }) => text[language]);
   const damage = inquiry?.damage ?? null;
   const [first = damage?.[language] ?? '', ...others] = damage === null ? [sentence, ...harms] : harms;
   const before = label === undefined ? '' : `${say(label, language)} · `;
-  return [first.includes(before) ? first : before + first, ...others];
+  const claim = claims === undefined ? [] : [tell(recordMessage(`record.claim.${claims}`), language)];
+  return [...claim, first.includes(before) ? first : before + first, ...others];
 }
 
 function isHarmless(inquiry: InquiryRecord | undefined): inquiry is InquiryRecord {
@@ -104,19 +129,21 @@ function isHarmless(inquiry: InquiryRecord | undefined): inquiry is InquiryRecor
   return !inquiry.harms.some(({ name }) => name === (inquiry.sought ?? name));
 }
 
-/** @returns The command that `harmlessTexts` recommends, if any. */
+/** @returns The command that continues the story to a harm, if that has not been tried. */
 export const harmSearchOf = ({ inquiry, commands }: Failed): string | null =>
   isHarmless(inquiry) && (inquiry.continuations ?? 0) === 0 ? (commands?.shrink ?? null) : null;
 
-/** @returns The outage of the story, and that the harm that was asked for, or any, is missing; in detail, how hard it was looked for. */
+/** @returns The outage of the story, and that a missing harm proves nothing; in detail, how hard it was looked for. */
 export function harmlessTexts(failure: Failed, context: Context, isDetailed = false): readonly string[] {
   if (!isHarmless(failure.inquiry)) return [];
   const { continuations = 0, sought = null } = failure.inquiry;
-  const command = harmSearchOf(failure);
   const outages = failure.outage === undefined ? [] : realOutageTexts(failure.outage, context);
+  // An outage or the stake of the violation already says what can go wrong.
+  const isTold =
+    sought === null && (outages.length > 0 || failure.inquiry.argument?.some(({ stake }) => stake));
   return [
     ...outages.map((text) => recordMessage('record.outage', { text })),
-    recordMessage('record.harmless', { sought, command: command && unbroken(command) }),
+    ...(isTold ? [] : [recordMessage('record.harmless', { sought })]),
     ...(isDetailed && continuations > 0 ? [recordMessage('record.notReached', { continuations })] : []),
   ].map((message) => context.text(message));
 }
@@ -126,23 +153,32 @@ export function bugTexts({ inquiry, knownBug = null }: Failed, context: Context)
   return knownBugTexts(known, context, switchedOn, (name) => ofRelease.includes(name));
 }
 
-/** @returns The label of `mistakeTexts`: "bug", or "cause" if no bug is at fault. */
-export const mistakeLabel = (failure: Failed, context: Context): string =>
-  context.text(recordMessage(bugTexts(failure, context).length > 0 ? 'record.mistake' : 'record.cause'));
+export const causeTexts = (failure: Failed, context: Context): readonly string[] => [
+  ...bugTexts(failure, context).map((text) => context.text(recordMessage('record.bug', { text }))),
+  ...otherCauseTexts(failure, context),
+];
 
-export function mistakeTexts(failure: Failed, context: Context): readonly string[] {
-  const { inquiry } = failure;
+function otherCauseTexts({ inquiry }: Failed, context: Context): readonly string[] {
   const alone = inquiry?.mistake?.alone;
   // Synchronisation repairs a lost disk. If that step is false, the disk is not to blame.
   const faults = inquiry?.argument?.at(-1)?.fails === 'synchronisation' ? undefined : inquiry?.faults;
   return [
-    ...bugTexts(failure, context),
     ...(alone === undefined ? [] : [context.text(recordMessage('record.alone', { harms: alone }))]),
     ...(inquiry?.goesAwayWithout === undefined
       ? []
       : [wordsIn(context.language).goesAway(inquiry.goesAwayWithout)]),
     ...(faults === undefined ? [] : [wordsIn(context.language).noBug(faults)]),
-    ...[inquiry?.procedure, inquiry?.remedy].flatMap((text) => text?.[context.language] ?? []),
+    ...(inquiry?.procedure === undefined ? [] : [inquiry.procedure[context.language]]),
+  ];
+}
+
+/** @returns The cause and its remedy, as JSON has them. */
+export function mistakeTexts(failure: Failed, context: Context): readonly string[] {
+  const remedy = failure.inquiry?.remedy?.[context.language];
+  return [
+    ...bugTexts(failure, context),
+    ...otherCauseTexts(failure, context),
+    ...(remedy === undefined ? [] : [remedy]),
   ];
 }
 
@@ -155,7 +191,7 @@ export function causeOf(failure: Failed & Pick<FailureRecord, 'toAccept'>): stri
   return bugs?.toSorted().join() ?? faults?.join() ?? procedure?.en.replace(/:.*/s, '') ?? null;
 }
 
-/** It follows `mistakeTexts`, and is no cause itself. */
+/** It follows `causeTexts`, and is no cause itself. */
 export const budgetTexts = ({ inquiry }: Failed, { language }: Context): readonly string[] =>
   inquiry?.budgetRanOut ? [wordsIn(language).budgetRanOut] : [];
 
@@ -169,13 +205,33 @@ const ZOOKEEPER = '/usr/share/java/zookeeper.jar';
 /** Where Apache's archive of a release unpacks itself. */
 const unpackedAt = (release: string): string => `apache-zookeeper-${release}-bin`;
 
-/** @returns The command that plays the story on real servers, or why there is none. `conform` takes the same words as `view`. */
-export function realText({ inquiry, commands }: Failed, context: Context): string | null {
-  const { obstacles, release } = inquiry?.real ?? {};
-  if (obstacles === undefined || !commands?.view) return null;
+/** Real servers have the bugs of their release, their settings and the faults, but no injected bug, changed rule or invented fix. */
+function isOfRealServers({
+  mistake,
+  faults,
+  procedure,
+  goesAwayWithout,
+  needs,
+  real,
+}: InquiryRecord): boolean {
+  if (real?.approximations.includes('fixes') === true) return false;
+  if (mistake !== null) return mistake.known !== null;
+  return (faults ?? procedure ?? goesAwayWithout ?? needs[0]) !== undefined;
+}
+
+/** @returns The command that plays the story on real servers, if they can have its failure. `conform` takes the same words as `view`. */
+export function conformCommand({ inquiry, commands }: Failed): string | null {
+  if (inquiry?.real?.obstacles.length !== 0 || !commands?.view || !isOfRealServers(inquiry)) return null;
+  const { release } = inquiry.real;
+  return `${commands.view.replace(' view ', ' conform ')} --real ${release === undefined ? ZOOKEEPER : unpackedAt(release)}`;
+}
+
+/** @returns That command, or why real servers cannot play the story. */
+function realText(failure: Failed, context: Context): string | null {
+  const obstacles = failure.inquiry?.real?.obstacles ?? [];
   return obstacles.length > 0
     ? realWordsIn(context).unplayable(obstacles.slice(0, 1))
-    : `${commands.view.replace(' view ', ' conform ')} --real ${release === undefined ? ZOOKEEPER : unpackedAt(release)}`;
+    : conformCommand(failure);
 }
 
 export const needTexts = ({ inquiry }: Failed, { language }: Context): readonly string[] =>

@@ -78,6 +78,8 @@ export const CAUSE_ROLES = ['step', 'bug', 'note', 'loop', 'violation', 'harm'] 
 export interface ArgumentStep extends Pick<Step, 'fails' | 'servers'> {
   /** Its statement, and then the origins of its values. */
   readonly texts: readonly Required<LocalText>[];
+  /** What a false step puts at risk. */
+  readonly stake?: Required<LocalText>;
 }
 
 /** What playing the story of a failure again has shown. `inquiry.ts` makes it. */
@@ -125,8 +127,26 @@ export interface Answers {
   readonly precaution?: Said<Omit<Answer<'precaution'>, 'search'>>;
 }
 
+/** What replays and searches of changed stories add to the rows of a report. */
+export interface Replays {
+  readonly blame: readonly string[];
+  readonly faults: readonly string[];
+  readonly heals: readonly string[];
+  /** `command`: the search that tests it. */
+  readonly precaution?: { readonly text: string; readonly helps: boolean; readonly command: string | null };
+}
+
 export interface FailureRecord extends NamedNote {
   readonly answers?: Answers;
+  readonly replays?: Replays;
+  /** What the diagnosis of its story advises. `repairs`: for servers that are already in trouble. */
+  readonly advice?: Readonly<Record<'remedies' | 'price' | 'repairs', readonly string[]>> & {
+    readonly command: string | null;
+  };
+  /** What else the search knows about the bug behind it. */
+  readonly blameNotes?: readonly string[];
+  /** The faults that lead to it. */
+  readonly faults?: readonly string[];
   readonly inquiry?: InquiryRecord;
   readonly outage?: Inquiry['outage'];
   /** Other properties that its run violates. They have records of their own, which a terminal leaves out. */

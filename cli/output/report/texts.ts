@@ -10,11 +10,37 @@ const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'r
 
 const harmWords = (harm: HarmName): string => harm.replace('-', ' ');
 
-/** A story can have an outage without this harm. @param harm - Null: any. */
-const absent = (harm: HarmName | null): string =>
-  harm === 'outage'
-    ? 'loss of the leader that outlasts its faults'
-    : (harm?.replace('-', ' ') ?? 'split brain, lost write or different data');
+/** A story can have an outage without this harm. */
+const soughtWords = (harm: HarmName): string =>
+  harm === 'outage' ? 'loss of the leader that outlasts its faults' : harmWords(harm);
+
+const theBugs = (bugs: number): string => (bugs === 1 ? 'this bug' : 'these bugs');
+
+/** The labels of the rows of a report, and of its commands. */
+export type RowName =
+  | 'rule'
+  | 'place'
+  | 'harm'
+  | 'why'
+  | 'servers'
+  | 'cause'
+  | 'needs'
+  | 'approximate'
+  | 'faults'
+  | 'heals'
+  | 'remedy'
+  | 'accept'
+  | 'try'
+  | 'shortest'
+  | 'repeat'
+  | 'findHarm'
+  | 'explain'
+  | 'real'
+  | 'view'
+  | 'shrink'
+  | 'replay'
+  | 'output'
+  | 'link';
 
 export const english = {
   'record.subject.story': () => 'story',
@@ -55,14 +81,21 @@ export const english = {
     claim: 'violated' | 'held' | null;
   }) =>
     `accepted${p.claim === null ? '' : p.claim === 'held' ? ', and your claim held' : ', although your claim was violated'}: ${p.all.map((one) => `${one.bugs.includes('all') ? 'known bugs' : one.bugs.join(' + ')} in ${runs(one.runs)}`).join(', ')}`,
-  'record.claim': () => 'claim',
-  'record.claim.held': () => 'Your claim is not violated in this story. What fails is a built-in property.',
+  'record.claim.held': () => 'Your claim held to the end of this run, but a built-in property is violated.',
   'record.claim.violated': () =>
-    'This story violates your claim, too, with the requests that the search has added.',
-  'record.toAccept': (p: { release: string | null }) =>
-    `${p.release === null ? `Not all fixed up to ZooKeeper ${LAST_CHECKED}` : `Fixed in ZooKeeper ${p.release}`}. To accept these failures, add the following, in place of any earlier list. Other runs may meet other bugs; "all" accepts each known bug that needs an added fault.`,
-  'record.toAcceptOwn': (p: { release: string | null }) =>
-    `This failure needs no added fault, so expect it on real servers: change the steps or the settings. ${p.release === null ? `Not all fixed up to ZooKeeper ${LAST_CHECKED}` : `Fixed in ZooKeeper ${p.release}`}. The following only hides the failure.`,
+    'Your claim is violated, with the requests that the search has added. So is a built-in property.',
+  'record.claim.unknown': () =>
+    'Your claim could not be checked to the end of this run, in which a built-in property is violated.',
+  'record.fix': (p: { release: string | null; bugs: number }) =>
+    p.release === null
+      ? `No release up to ZooKeeper ${LAST_CHECKED} fixes ${p.bugs === 1 ? 'this bug' : 'all of these bugs'}.`
+      : `Upgrade to a release that fixes ${theBugs(p.bugs)}: ZooKeeper ${p.release} or later.`,
+  'record.accept': () => 'accept',
+  'record.toAccept': (p: { option: string; bugs: number }) =>
+    `To pass despite ${theBugs(p.bugs)}, use ${p.option}`,
+  'record.toAcceptOwn': (p: { option: string; bugs: number }) =>
+    `This failure needs no added fault, so expect it on real servers: change the steps or the settings. To only hide it, use ${p.option}`,
+  'record.toAcceptAll': (p: { option: string }) => `To pass despite all of these bugs, use ${p.option}`,
   'record.passesWithout': (p: {
     bug: string | null;
     settings: readonly (readonly [given: string, tried: string | null])[];
@@ -97,8 +130,6 @@ export const english = {
   'record.expired': (p: { at: string; timeout: string }) =>
     `A session expires at ${p.at}, with a negotiated timeout of ${p.timeout}`,
   'record.otherRun': (p: { bug: string }) => `Behind another failure: ${p.bug}`,
-  'record.inCommand': () => 'to the command',
-  'record.inInvariant': () => 'to the invariant',
   'record.expectationRuns': (p: { count: number; texts: readonly string[]; runs: number }) =>
     `${p.texts.length === 0 ? count(p.count, 'expectation') : p.texts.map((text) => `"${text}"`).join(', ')} checked in ${runs(p.runs)} without added faults`,
   'record.allRuns': (p: { count: number; runs: number }) =>
@@ -120,24 +151,35 @@ export const english = {
     `${p.isOfSearch ? 'Other runs violate' : 'The run also violates'} ${p.names} for a cause above; --detail has their reports.`,
   'record.causeAbove': (p: { name: string }) => `The cause is that of ${p.name}, above.`,
   'record.harm': () => 'harm',
-  'record.harmless': (p: { sought: HarmName | null; command: string | null }) =>
-    `no ${absent(p.sought)} seen before the story ends${p.command === null ? '' : `; to look for one: ${p.command}`}`,
+  'record.harmless': (p: { sought: HarmName | null }) =>
+    p.sought === null
+      ? 'unknown: this story ends before clients are harmed, but another run with this violation may harm them'
+      : `this story shows no ${soughtWords(p.sought)}, but another run with this violation may`,
   'record.notReached': (p: { continuations: number }) =>
-    `nor in ${count(p.continuations, 'continuation')} of this run`,
+    `the search tried ${count(p.continuations, 'continuation')} of this run`,
   'record.outage': (p: { text: string }) => `no write can succeed ${p.text}`,
   'record.why': () => 'why',
-  'record.mistake': () => 'bug',
   'record.cause': () => 'cause',
+  'record.at': (p: { at: string; text: string }) => `${p.at}: ${p.text}`,
+  'record.bug': (p: { text: string }) => `bug ${p.text}`,
+  'record.bugActs': (p: { at: string; text: string }) => `The bug acts at ${p.at}: ${p.text}`,
+  'record.faults': () => 'faults',
+  'record.faultsOfStory': (p: { faults: number; named: readonly string[] }) =>
+    `${p.faults} in the story: ${p.named.join('; ')}${p.faults > p.named.length ? '; …' : ''}`,
+  'record.heals': () => 'heals',
+  'record.remedy': () => 'remedy',
+  'record.price': (p: { text: string }) => `Price: ${p.text}`,
+  'record.repair': (p: { text: string }) => `Repair: ${p.text}`,
+  'record.try': () => 'try',
+  'record.findHarm': () => 'find harm',
   'record.alone': (p: { harms: readonly HarmName[] }) =>
     `With all other bugs fixed, this harm remains: ${p.harms.map(harmWords).join(', ')}.`,
-  'record.remedy': (p: { text: string; price: readonly string[] }) =>
-    `Remedy: ${p.text}.${p.price.map((one, at) => ` ${at === 0 ? 'Price: ' : ''}${one}.`).join('')}`,
+  'record.withPrice': (p: { text: string; price: readonly string[] }) =>
+    `${p.text}.${p.price.map((one, at) => ` ${at === 0 ? 'Price: ' : ''}${one}.`).join('')}`,
   'record.inRounds': (p: { isLeaderLast: boolean }) =>
     `Add or remove one server in each round, and restart all servers with that list${p.isLeaderLast ? ', the leader last,' : ''} before the next round`,
   'record.needs': () => 'needs',
   'record.shrink': () => 'shrink',
-  'record.linkByView': (p: { characters: number }) =>
-    `the view command prints the link (${grouped(p.characters)} characters) and serves the page`,
   'record.servers': () => 'servers',
   'record.repeat': () => 'repeat',
   'record.shortest': () => 'shortest',

@@ -5,7 +5,6 @@ import type { english } from '../texts.ts';
 const timeout = (ms: number): string => duration(ms * 1_000);
 
 export const chinese: Translation<typeof english> = {
-  'next.see': () => '试一试',
   'election.label': (p) => (p.number === null ? '选举' : `选举 ${p.number}`),
   'election.none': () => '没有服务器当选。',
   'election.leftOut': (p) => `运行太长，${p.at} 之后的选举已略去。`,

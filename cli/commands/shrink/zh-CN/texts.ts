@@ -11,7 +11,9 @@ export const chinese: Translation<typeof english> = {
   'wrong.notReached': (p) =>
     `${p.path}：这个故事的 ${grouped(p.continuations)} 种后续都没有出现${harmsInChinese.names[p.harm]}，因此没有写入任何文件；缩短它已有的失败：${p.command}`,
   'shrink.done': (p) =>
-    `从 ${p.before} 步到 ${p.after} 步，从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个，尝试 ${grouped(p.attempts)} 次`,
+    p.after > p.before
+      ? `到 ${p.after} 步、${grouped(p.eventsAfter)} 个事件，尝试 ${grouped(p.attempts)} 次。你的故事只有 ${p.before} 步，但这个故事${p.hasHarm ? '一直延续到造成危害' : '把它们代表的每一步都写了出来'}`
+      : `从 ${p.before} 步到 ${p.after} 步，${p.eventsAfter > p.eventsBefore ? `共 ${grouped(p.eventsAfter)} 个事件` : `从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个`}，尝试 ${grouped(p.attempts)} 次`,
   'shrink.interrupted': (p) =>
     p.lacks === null
       ? '被中断：这是目前最短的结果。'

@@ -39,13 +39,18 @@ export const chinese: Translation<typeof english> = {
     `${p.text}：最长等待 ${moment(p.us)}，${p.excusedUs === 0 ? '全部计时' : `其中 ${moment(p.excusedUs)} 未计时；单次等待最多计时 ${moment(p.countedUs)}`}`,
   'record.accepted': (p) =>
     `已接受${p.claim === null ? '' : p.claim === 'held' ? '，你的声明仍然成立' : '，但你的声明被违反了'}：${p.all.map((one) => `${one.bugs.includes('all') ? '已知缺陷' : one.bugs.join(' + ')}（${grouped(one.runs)} 次运行）`).join('、')}`,
-  'record.claim': () => '声明',
-  'record.claim.held': () => '在这个故事里你的声明没有被违反，失败的是一条内置性质。',
-  'record.claim.violated': () => '加上搜索添加的请求后，这个故事也违反了你的声明。',
-  'record.toAccept': (p) =>
-    `${p.release === null ? `截至 ZooKeeper ${LAST_CHECKED} 未全部修复` : `ZooKeeper ${p.release} 已修复`}。要接受这些失败，请添加以下内容，并替换已有的列表。其他运行可能遇到别的缺陷；all 表示接受所有需要额外故障才会出现的已知缺陷。`,
+  'record.claim.held': () => '你的声明直到这次运行结束都成立，但一条内置性质被违反了。',
+  'record.claim.violated': () => '加上搜索添加的请求后，你的声明被违反了；一条内置性质也被违反了。',
+  'record.claim.unknown': () => '这次运行违反了一条内置性质，你的声明未能检查到运行结束。',
+  'record.fix': (p) =>
+    p.release === null
+      ? `截至 ZooKeeper ${LAST_CHECKED}，没有版本${p.bugs === 1 ? '修复该缺陷' : '修复全部这些缺陷'}。`
+      : `升级到已修复的版本：ZooKeeper ${p.release} 或更高版本。`,
+  'record.accept': () => '接受',
+  'record.toAccept': (p) => `要容忍${p.bugs === 1 ? '该' : '这些'}缺陷而通过检查，请使用 ${p.option}`,
   'record.toAcceptOwn': (p) =>
-    `该失败不需要额外的故障，在真实服务器上也可能发生：请修改步骤或设置。${p.release === null ? `截至 ZooKeeper ${LAST_CHECKED} 未全部修复` : `ZooKeeper ${p.release} 已修复`}。以下内容只会隐藏该失败。`,
+    `该失败不需要额外的故障，在真实服务器上也可能发生：请修改步骤或设置。若只想隐藏它，请使用 ${p.option}`,
+  'record.toAcceptAll': (p) => `要容忍以上所有缺陷而通过检查，请使用 ${p.option}`,
   'record.passesWithout': (p) =>
     `以下任一改动都会使该失败消失：${[
       ...(p.bug === null ? [] : [`修复 ${p.bug}`]),
@@ -64,8 +69,6 @@ export const chinese: Translation<typeof english> = {
     `当时的法定人数需要${p.groups.length > 1 ? '在多数分组中都' : ''}超过一半的权重：${p.groups.join(' | ')}`,
   'record.expired': (p) => `一个会话在 ${p.at} 过期，协商的超时是 ${p.timeout}`,
   'record.otherRun': (p) => `另一个失败的原因：${p.bug}`,
-  'record.inCommand': () => '加到命令',
-  'record.inInvariant': () => '加到不变式',
   'record.expectationRuns': (p) =>
     `${p.texts.length === 0 ? `${p.count} 个预期` : p.texts.map((text) => `“${text}”`).join('、')}在 ${grouped(p.runs)} 次不添加故障的运行中得到检查`,
   'record.allRuns': (p) => `${p.count} 个声明和预期，每个至少经过 ${grouped(p.runs)} 次运行`,
@@ -83,20 +86,32 @@ export const chinese: Translation<typeof english> = {
   'record.causeAbove': (p) => `原因与上面的 ${p.name} 相同。`,
   'record.harm': () => '危害',
   'record.harmless': (p) =>
-    `到故事结束为止，没有见到${p.sought === null ? '脑裂、写入丢失或数据不一致' : p.sought === 'outage' ? '故障结束后仍持续的无领导者状态' : harmWords(p.sought)}${p.command === null ? '' : `；继续寻找：${p.command}`}`,
-  'record.notReached': (p) => `这次运行的 ${grouped(p.continuations)} 种后续中也没有见到`,
+    p.sought === null
+      ? '未知：这个故事在客户端受到危害之前就结束了，但同样的违反在其他运行中可能造成危害'
+      : `这个故事没有出现${p.sought === 'outage' ? '故障结束后仍持续的无领导者状态' : harmWords(p.sought)}，但同样的违反在其他运行中可能造成它`,
+  'record.notReached': (p) => `搜索尝试了这次运行的 ${grouped(p.continuations)} 种后续`,
   'record.outage': (p) => `无法写入：${p.text}`,
   'record.why': () => '为何',
-  'record.mistake': () => '缺陷',
   'record.cause': () => '原因',
+  'record.at': (p) => `${p.at}：${p.text}`,
+  'record.bug': (p) => `缺陷 ${p.text}`,
+  'record.bugActs': (p) => `缺陷在 ${p.at} 起作用：${p.text}`,
+  'record.faults': () => '故障',
+  'record.faultsOfStory': (p) =>
+    `故事中有 ${p.faults} 个：${p.named.join('；')}${p.faults > p.named.length ? '；……' : ''}`,
+  'record.heals': () => '自愈',
+  'record.remedy': () => '对策',
+  'record.price': (p) => `代价：${p.text}`,
+  'record.repair': (p) => `修复：${p.text}`,
+  'record.try': () => '尝试',
+  'record.findHarm': () => '寻找危害',
   'record.alone': (p) => `修复其他所有缺陷之后，仍有这一危害：${p.harms.map(harmWords).join('、')}。`,
-  'record.remedy': (p) =>
-    `办法：${p.text}。${p.price.map((one, at) => `${at === 0 ? '代价：' : ''}${one}。`).join('')}`,
+  'record.withPrice': (p) =>
+    `${p.text}。${p.price.map((one, at) => `${at === 0 ? '代价：' : ''}${one}。`).join('')}`,
   'record.inRounds': (p) =>
     `每一轮只增加或移除一台服务器，所有服务器都用该列表重启${p.isLeaderLast ? '（领导者最后）' : ''}之后再开始下一轮`,
   'record.needs': () => '需要',
   'record.shrink': () => '缩短',
-  'record.linkByView': (p) => `view 命令会给出链接（${grouped(p.characters)} 个字符），并提供页面`,
   'record.servers': () => '服务器',
   'record.repeat': () => '再现',
   'record.shortest': () => '最短',

@@ -1,4 +1,4 @@
-/** An assertion of the model that fails under a bug is a failure of the story. Without a bug, it is an error of zablab. */
+/** An assertion of the model that fails is a failure of the story, as in a search: a bug is injected, or a rule has been changed. */
 import { resultOf } from '../../scenarios/run/run.ts';
 import type { RunResult } from '../../scenarios/run/runResult.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
@@ -16,7 +16,7 @@ export function beforeAssertion(
   open: { readonly resolved: ResolvedScenario; readonly begin: () => ZabRun },
   { world }: ZabRun,
 ) {
-  if (!(error instanceof AssertionError) || !isInjected(open.resolved)) throw error;
+  if (!(error instanceof AssertionError)) throw error;
   const { eventCount: event, nowUs: atUs } = world;
   const failure: Failure = { property: ASSERTION, event, atUs, message: error.message };
   const run = open.begin();

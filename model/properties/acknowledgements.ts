@@ -18,7 +18,7 @@ export const acknowledgedIsSynced = {
   sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
   protects: 'synced',
   harm: 'lost',
-  damage: 'Server {server} acknowledges {entry} before it is on its disk',
+  damage: 'Server {server} acknowledges {entry} before it is on its disk, which ends at {synced:zxid}',
   check: statelessCheck({
     watches: ['ackSent', 'ackCounted'],
     observe(_ghost, { process, row, data }, states) {

@@ -17,7 +17,13 @@ export const repliesAsPredicted = {
     'Each reply equals the reply of a single reference server that has executed the committed requests in order, up to the zxid of the reply.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'A result differs from that of a single server: expected {expected}, got {got}',
+  damage: (p) =>
+    ({
+      otherZxid:
+        'Server {server} answers {request} with the zxid {zxid}, which is not the zxid of that write',
+      unknownZxid: 'Server {server} answers {request} with the zxid {zxid}, which no transaction has',
+    })[p.why] ??
+    `${p.has('request') ? 'The reply of server {server} to {request}' : 'The proposal {entry} of server {server}'} differs from that of a single server: expected {expected}, got {got}`,
   guards: refusalGuards,
   check: comparing(['clientAnswered', 'requestAnswered', 'relayed', 'proposed'], 'reply'),
 } as const satisfies PropertyRecord;
@@ -29,7 +35,8 @@ export const eventsAsPredicted = {
     'A client gets exactly the events that its watches and the committed requests call for, in order, and before any reply from a later state.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'The events of client {client} do not match its watches: expected {expected}, got {got}',
+  damage:
+    'The events from server {server} do not match the watches of client {client}: expected {expected}, got {got}',
   check: comparing(['watchFired', 'requestAnswered', 'relayed'], 'event'),
 } as const satisfies PropertyRecord;
 
@@ -41,6 +48,6 @@ export const writesInClientOrder = {
     'The writes of a session take effect in the order in which its client sent them, even across connections.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'The writes of a client take effect in the wrong order, at {entry}',
+  damage: 'Server {server} applies {entry} after a write that the same client has sent later',
   check: comparing(['applied', 'phaseChanged'], 'order'),
 } as const satisfies PropertyRecord;

@@ -18,7 +18,18 @@ export const noBadState = {
     'No server receives a message that is impossible if all servers follow the protocol, and no server gives up for a reason that does not apply.',
   protects: 'progress',
   harm: 'stuck',
-  damage: 'Server {server} gets a message from {peer} that it cannot handle',
+  damage: (p) =>
+    ({
+      proposalGap: 'Server {server} gets PROPOSAL {zxid} from {peer}, but expects {expected:zxid}',
+      commitMismatch:
+        'Server {server} gets COMMIT {zxid} from {peer}, but its oldest pending proposal is {expected:zxid}',
+      commitWithoutProposal: 'Server {server} gets COMMIT {zxid} from {peer}, but has no pending proposal',
+      ackUnknown: 'Server {server} gets ACK {zxid} from {peer}, but has no such proposal',
+      newLeaderAckOfOtherEpoch:
+        'Server {server} gets ACK {zxid} from {peer}, but expects the ACK of NEWLEADER, {expected:zxid}',
+      truncToUnknown: 'Server {server} gets TRUNC {zxid} from {peer}, but cannot cut its log there',
+      committedLogGap: 'Server {server} is about to apply {zxid}, but lacks a transaction before it',
+    })[p.why] ?? 'Server {server} gets a message from {peer} that it cannot handle',
   check: check<Causes>({
     watches: ['protocolViolation', 'newLeaderAckSent', 'committed', ...OF_EXCUSES],
     init: () => ({ excusable: [], mayStayDown: false, synchronizing: [] }),

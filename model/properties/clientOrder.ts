@@ -16,7 +16,7 @@ export const noOlderState = {
     'In one session, no answer comes from an older state than the answer before it, whatever the server.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'Client {client} sees the data of {zxid}, after it has seen that of {before:zxid}',
+  damage: 'Server {server} shows client {client} the data of {zxid}, after it has seen that of {before:zxid}',
   check: check<{ readonly answers: LastAnswers }, Requests>({
     watches: OF_SESSIONS,
     init: () => ({ answers: [] }),

@@ -74,7 +74,7 @@ export const oneConfigurationAVersion = {
   sentence: 'A configuration version stands for the same members on all servers.',
   protects: 'overlap',
   harm: 'disagree',
-  damage: 'Two different configurations have the version {zxid}',
+  damage: 'Server {server} has a second configuration with the version {zxid}',
   check: check<Versions>({
     watches: ['configurationSeen', 'configurationActivated'],
     init: () => ({ known: [] }),

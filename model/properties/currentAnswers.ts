@@ -40,7 +40,8 @@ export const currentAnswers = {
     'The zxid in a reply is at least as new as the znode that the reply shows. Within one epoch, the reply to a sync has at least the last zxid that was committed when the client asked.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'Client {client} gets a reply with zxid {zxid}, which must be at least {expected:zxid}',
+  damage:
+    'Server {server} answers {request} of client {client} with the zxid {zxid}, which must be at least {expected:zxid}',
   check: check<Ghost, Requests>({
     watches: requests.watches as readonly Watched[],
     init: () => ({ syncs: SharedMap.empty() }),

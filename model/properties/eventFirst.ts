@@ -168,7 +168,7 @@ export const eventFirst = {
   protects: 'clients',
   harm: 'clients',
   damage: (p) =>
-    `Client {client} sees the change ${p.has('path') ? 'of {path}' : '{entry}'} before the event of its watch`,
+    `Server {server} shows client {client} the change ${p.has('path') ? 'of {path}' : '{entry}'} before the event of its watch`,
   check: check<Ghost, Requests>({
     watches: [...OF_SESSIONS, 'command'],
     init: () => ({ clients: [], hidesZnodes: false }),

@@ -19,4 +19,4 @@ export type DamageSentence = string | ((facts: Facts) => string);
 
 export const place = (p: Facts, key: string): string =>
   p.has(key) ? `directly after {${key}:zxid}` : 'as the first transaction';
-export const twoPayloads = 'Two different transactions have the zxid {zxid}';
+export const twoPayloads = 'Server {server} has a second transaction with the zxid {zxid}: {txns}';

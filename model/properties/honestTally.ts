@@ -35,9 +35,15 @@ export const honestTally = {
   protects: 'progress',
   harm: 'election',
   damage: (p) =>
-    p.why === 'miscounted'
-      ? 'Server {server} miscounts the vote of {voter}'
-      : 'Server {server} counts {voter} for the vote {vote} in round {round}, but {voter} has not chosen that vote in that round',
+    ({
+      oldRound: 'In round {ownRound}, server {server} still counts the vote of {voter} from round {round}',
+      notOnce: 'Server {server} must count the vote of {voter} for {vote} once, but has counted: {votes}',
+      quorumOverlooked:
+        'Server {server} has the votes of a quorum ({voters}) for {vote}, and does not begin its finalize wait',
+      betterOverlooked:
+        'Server {server} goes on waiting to decide for {own}, although {voter} has the better vote for {vote}',
+    })[p.why] ??
+    'Server {server} counts {voter} for the vote {vote} in round {round}, but {voter} has not chosen that vote in that round',
   guards: electionGuards,
   check: check<Ghost>({
     watches: [
@@ -66,7 +72,13 @@ export const honestTally = {
           const role = asServer(states.stateOf(process))?.role;
           const votes = role?.kind === 'looking' ? role.election?.recvset : undefined;
           const old = votes?.find(({ round }) => round < observation.round);
-          return old === undefined ? null : miscounted(process, old.sid, row);
+          if (old === undefined) return null;
+          return miscounted(process, row, {
+            why: 'oldRound',
+            voter: old.sid,
+            round: old.round,
+            ownRound: observation.round,
+          });
         }
         case 'configurationActivated':
           // Its voters were not always the same, so it may have answered any server as a stranger.
@@ -74,13 +86,11 @@ export const honestTally = {
             setFor(ghost.quorums, process, NO_VOTERS);
           return null;
         case 'voteRecorded':
-          return isCounted(asServer(states.stateOf(process)), observation)
-            ? null
-            : miscounted(process, observation.from, row);
+          return miscounted(process, row, wrongTally(asServer(states.stateOf(process)), observation));
         case 'voteCompared': {
           if (observation.against === 'proposal')
-            return observation.accepted && isOverlooked(asServer(states.stateOf(process)), observation)
-              ? miscounted(process, observation.from, row)
+            return observation.accepted
+              ? miscounted(process, row, overlooked(asServer(states.stateOf(process)), observation))
               : null;
           const { accepted, mine, theirs, logicalClock } = observation; // The first proposal in an adopted round.
           noteCast(ghost, process, accepted ? theirs : mine, logicalClock);
@@ -112,35 +122,46 @@ export const honestTally = {
   }),
 } as const satisfies PropertyRecord;
 
-const miscounted = (server: number, voter: number, row: number): Finding => ({
-  rows: [row],
-  values: { server, voter, why: 'miscounted' },
-});
+type Miscount = Finding['values'] | null;
 
-/** @returns Whether the tally has this vote and no other of its voter, and the server has seen a quorum if that completes one. */
-function isCounted(
+const miscounted = (server: number, row: number, values: Miscount): Finding | null =>
+  values && { rows: [row], values: { server, ...values } };
+
+/** @returns Null if the tally has this vote and no other of its voter, and the server has seen a quorum if that completes one. */
+function wrongTally(
   server: Readonly<Server> | null,
   { from, set, vote, state }: Extract<ZabObservation, { readonly kind: 'voteRecorded' }>,
-): boolean {
-  if (server?.role.kind !== 'looking' || server.role.election === null) return true;
+): Miscount {
+  if (server?.role.kind !== 'looking' || server.role.election === null) return null;
   const { recvset, outOfElection, finalizing } = server.role.election;
   // The vote has ended an election, and the next one has begun in the same event.
-  if (recvset.length + outOfElection.length === 0) return true;
+  if (recvset.length + outOfElection.length === 0) return null;
+  const tally = set === 'recvset' ? recvset : outOfElection;
   let own = 0;
-  for (const one of set === 'recvset' ? recvset : outOfElection)
-    if (one.sid === from) own += isSameVote(one.vote, vote) ? 1 : 2;
-  if (own !== 1 || state !== 'LOOKING' || finalizing !== null) return own === 1;
+  for (const one of tally) if (one.sid === from) own += isSameVote(one.vote, vote) ? 1 : 2;
+  if (own !== 1)
+    return {
+      why: 'notOnce',
+      voter: from,
+      vote,
+      votes: tally.flatMap((cast) => (cast.sid === from ? cast.vote : [])),
+    };
+  if (state !== 'LOOKING' || finalizing !== null) return null;
   const agreeing: number[] = [];
   for (const one of recvset)
     if (one.round === server.logicalClock && isSameVote(one.vote, server.proposal)) agreeing.push(one.sid);
-  return !isJointQuorum(server, agreeing);
+  return isJointQuorum(server, agreeing)
+    ? { why: 'quorumOverlooked', voters: agreeing, vote: server.proposal }
+    : null;
 }
 
 /** A better vote is adopted, or ends the last wait. */
-const isOverlooked = (server: Readonly<Server> | null, { theirs }: VoteCompared): boolean =>
+const overlooked = (server: Readonly<Server> | null, { theirs, from }: VoteCompared): Miscount =>
   server?.role.kind === 'looking' &&
   (server.role.election?.finalizing ?? null) !== null &&
-  !isSameVote(server.proposal, theirs);
+  !isSameVote(server.proposal, theirs)
+    ? { why: 'betterOverlooked', voter: from, vote: theirs, own: server.proposal }
+    : null;
 
 const NO_VOTERS: QuorumSystem = { kind: 'majority', voters: [] };
 

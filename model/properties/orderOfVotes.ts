@@ -30,7 +30,7 @@ export const orderOfVotes = {
     'No vote is both better and worse than another. The better vote has the higher epoch, then zxid, then id. A server answers a voter only if that voter lags behind.',
   protects: 'progress',
   harm: 'election',
-  damage: 'The votes for {votes} each beat the other',
+  damage: 'Server {server} reverses an earlier comparison: the votes for {votes} each beat the other',
   guards: voteGuards,
   check: check<Ghost>({
     watches: ['voteCompared'],

@@ -207,9 +207,7 @@ function onStepAnswered(known: Predictions, answered: Answered, { process, row }
   else if (request.type === 'set') {
     const txn = step.record?.txn;
     const isOwn = txn?.type === 'set' && txn.path === request.path && txn.value === request.value;
-    judgement = isOwn
-      ? judgeWrite(step, null, xid, reply)
-      : { expected: 'its own zxid', got: String(reply.zxid) };
+    judgement = isOwn ? judgeWrite(step, null, xid, reply) : { why: 'otherZxid' };
   } else if (isOrdinary(request.path)) {
     const node = step.state.nodes.get(request.path);
     const may = node === undefined || permits(node.acl, READ, anonymous(known));

@@ -59,9 +59,7 @@ export function judgeExpiry(
 export function judgeZxid({ steps, epoch, config }: Refusing, { error, zxid }: Reply): Judgement {
   if (config === null || isAnyInjected(config)) return null;
   const isKept = zxid >= (steps.first()?.zxid ?? Infinity) && epochOf(zxid) >= epoch;
-  return isKept || (zxid < 0 && error === 'OK')
-    ? { expected: 'the zxid of a transaction', got: String(zxid) }
-    : null;
+  return isKept || (zxid < 0 && error === 'OK') ? { why: 'unknownZxid' } : null;
 }
 
 /** A server without a leader refuses each write and `sync`, and no other request. It can close a session that only it knows. */

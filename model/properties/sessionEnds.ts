@@ -23,7 +23,7 @@ export const noOrphans = {
   sentence: 'Once a server has applied the end of a session, it has no ephemeral znode of that session.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'Server {server} keeps an ephemeral znode whose session has ended',
+  damage: 'Server {server} keeps the ephemeral znode {path}, whose session has ended',
   about: ['trees'],
   check: statelessCheck<Predictions>({
     watches: ['treeChanged'],
@@ -39,8 +39,9 @@ export const noOrphans = {
       const left = [...paths].filter((path) => {
         const lifetime = nodes.get(path)?.lifetime;
         return lifetime?.type === 'ephemeral' && lifetime.session === session;
-      }).length;
-      if (left > 0) return { rows: [row], values: { server: process, zxid, left } };
+      });
+      if (left.length > 0)
+        return { rows: [row], values: { server: process, zxid, left: left.length, path: left[0] } };
       return paths.size > 0 && tree.service?.result.type === 'closeSession' ? HELD : null;
     },
   }),

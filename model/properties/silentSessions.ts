@@ -40,6 +40,8 @@ interface Ghost {
   /** The session that must end first, and when. */
   first: string | null;
   deadlineUs: number;
+  /** The server that must end it; 0 if there is none. */
+  leader: number;
 }
 
 export const silentSessionsEnd = {
@@ -49,7 +51,7 @@ export const silentSessionsEnd = {
     'Once faults have ended, the session of a silent client expires, and the expiry is committed in time.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'The session of a silent client is still open at {deadlineUs}',
+  damage: 'Leader {leader} has not ended the session of a silent client by {deadlineUs}',
   check: check<Ghost, Predictions, QuietTail>({
     watches: [...OF_QUIET, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],
     init: () => ({
@@ -58,6 +60,7 @@ export const silentSessionsEnd = {
       held: [],
       changedUs: 0,
       first: null,
+      leader: 0,
       deadlineUs: Number.POSITIVE_INFINITY,
     }),
     copy: (ghost) => ({
@@ -94,6 +97,10 @@ export const silentSessionsEnd = {
       return hasEnded ? HELD : null;
     },
     deadlineUs: ({ deadlineUs }) => deadlineUs,
+    overdue: ({ leader, first, deadlineUs }) => ({
+      rows: [],
+      values: { leader, session: first, deadlineUs },
+    }),
     isOff: (_ghost, _known, quiet) => owesNothing(quiet),
   }),
 } as const satisfies PropertyRecord;
@@ -159,6 +166,7 @@ function setDeadline(
   states: ProcessStates<ZabProcess>,
 ): void {
   ghost.first = null;
+  ghost.leader = 0;
   ghost.deadlineUs = Number.POSITIVE_INFINITY;
   const leader = ghost.sessions.size === 0 || known.isBroken ? null : leaderOf(known, quiet, states);
   if (leader === null) return;
@@ -181,6 +189,7 @@ function setDeadline(
       queueUs;
     if (deadlineUs >= ghost.deadlineUs) continue;
     ghost.first = longest.who;
+    ghost.leader = leader.id;
     ghost.deadlineUs = deadlineUs;
   }
 }

@@ -86,8 +86,7 @@ export const treeUpkeep = {
         return { rows: [row], values: { server: process, path: foreign, why: 'deleted' } };
       const wrong =
         kind === 'treeChanged' && process === order.leader ? unlikeReference(order.steps, server) : undefined;
-      if (wrong !== undefined)
-        return { rows: [row], values: { server: process, path: wrong, guard: 'effect' } };
+      if (wrong !== undefined) return { rows: [row], values: { server: process, ...wrong, guard: 'effect' } };
       const changed = tree.service?.changes.map(({ path }) => path) ?? NONE;
       const paths = kind === 'diskLoaded' && znodes.nodes.size <= NODES_MAX ? znodes.nodes.keys() : changed;
       const path =

@@ -32,7 +32,8 @@ export const watchFires = {
     'Once faults have ended, a connected client is notified in time when a znode that it watches has changed.',
   protects: 'clients',
   harm: 'clients',
-  damage: 'A znode that client {client} watches has changed, and no event has come by {deadlineUs}',
+  damage:
+    'A znode that client {client} watches has changed, and no event has come from server {server} by {deadlineUs}',
   check: check<
     { deadlineUs: number; readonly waits: Wait<number>[]; caller: Caller | undefined },
     Predictions,

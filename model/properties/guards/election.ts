@@ -68,7 +68,13 @@ function isSentToAll({ config, reconfig, proposal, logicalClock }: Checked, { ou
   return config.quorum.voters.every(isInformed) && reconfig.seen.quorum.voters.every(isInformed);
 }
 
-const MISCOUNTS: Broken = { guard: 'counting' };
+/** @param why - The vote has changed a tally although it must be ignored, or has not entered one. */
+function miscounted(why: 'voidVote' | 'uncounted', call: ZabCall, ownRound: number): Broken {
+  const { vote, round, state } = envelopeIn(call).notification;
+  return { guard: 'counting', why, vote, round, state, ownRound };
+}
+
+const votersIn = ({ recvset }: Election): readonly number[] => recvset.map(({ sid }) => sid);
 
 const wrongRound = (server: Checked, expected: number): Broken => ({
   guard: 'round',
@@ -84,18 +90,23 @@ function brokenByVote(server: Checked, call: ZabCall, before: Before): Broken {
     const isPutBack = effectsIn(call.outbox, 'post', 'main').length > 0;
     return isBetter === (electionOf(server)?.finalizing === null) && isBetter === isPutBack
       ? null
-      : { guard: 'lastWait', ...(!isBetter && { what: 'worseVote' }) };
+      : { guard: 'lastWait', vote, own: before.proposal, ...(!isBetter && { what: 'worseVote' }) };
   }
   if (state === 'LOOKING') return brokenByLookingVote(server, call, before);
   if (vote === null || state === 'OBSERVING' || !hasVote(server, sid) || !hasVote(server, vote.leader))
-    return hasSameVotes(electionOf(server), before.election) ? null : MISCOUNTS;
+    return hasSameVotes(electionOf(server), before.election)
+      ? null
+      : miscounted('voidVote', call, before.round);
   const hasJoined = server.currentVote !== before.decision;
   if (hasJoined !== mayJoin(server, { sid, vote, round, state, version }, before))
     return { guard: hasJoined ? 'joins' : 'staysOut' };
   const election = electionOf(server);
   if (hasJoined) return election !== null || server.logicalClock === round ? null : wrongRound(server, round);
-  if (election === null || election.outOfElection === before.election.outOfElection) return MISCOUNTS;
-  return (election.recvset !== before.election.recvset) === (round === before.round) ? null : MISCOUNTS;
+  if (election === null || election.outOfElection === before.election.outOfElection)
+    return miscounted('uncounted', call, before.round);
+  const isOfRound = round === before.round;
+  if ((election.recvset !== before.election.recvset) === isOfRound) return null;
+  return miscounted(isOfRound ? 'uncounted' : 'voidVote', call, before.round);
 }
 
 const hasSameVotes = (one: Election | null, other: Election): boolean =>
@@ -126,11 +137,19 @@ function brokenByLookingVote(server: Checked, call: ZabCall, before: Before): Br
   if (!isSameVote(proposal, isBetter ? vote : own))
     return { guard: 'order', vote: proposal, expected: isBetter ? vote : own };
   if (isLater || isBetter ? !isSentToAll(server, call) : effectsIn(call.outbox, 'post').length > 0)
-    return { guard: 'answer', ...((isLater || isBetter) && { what: 'unsent' }) };
-  if (!isCounted && !isLater) return hasSameVotes(election, before.election) ? null : MISCOUNTS;
+    return isLater || isBetter
+      ? { guard: 'answer', what: 'unsent' }
+      : { guard: 'answer', why: 'resent', vote };
+  if (!isCounted && !isLater)
+    return hasSameVotes(election, before.election) ? null : miscounted('voidVote', call, logicalClock);
   let size = Number(isCounted);
   if (!isLater) for (const one of before.election.recvset) size += Number(one.sid !== peer);
-  if (election.recvset.length !== size || election.recvset === before.election.recvset) return MISCOUNTS;
+  if (isCounted && election.recvset === before.election.recvset)
+    return miscounted('uncounted', call, logicalClock);
+  if (election.recvset.length !== size || election.recvset === before.election.recvset) {
+    const kept = isLater ? [] : votersIn(before.election).filter((sid) => sid !== peer);
+    return { guard: 'counting', voters: votersIn(election), expected: isCounted ? [...kept, peer] : kept };
+  }
   if (election.finalizing === null) return null;
   const agreeing = election.recvset.filter((one) => one.round === round && isSameVote(one.vote, proposal));
   const voters = agreeing.map(({ sid }) => sid);

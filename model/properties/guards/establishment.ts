@@ -167,8 +167,10 @@ function judgePromise(
   heard: Heard,
 ): Broken {
   const { learner: peer, currentEpoch, zxid } = acked;
-  if (currentEpoch !== null && isAhead(server, peer, { currentEpoch, zxid }, heard))
-    return { guard: 'ahead', peer };
+  if (currentEpoch !== null && isAhead(server, peer, { currentEpoch, zxid }, heard)) {
+    const { currentEpoch: ownEpoch, zxid: ownZxid } = heard.history;
+    return { guard: 'ahead', peer, epoch: currentEpoch, found: zxid, ownEpoch, ownZxid };
+  }
   if (isNewPromise(acked))
     return !role.isElectionFinished && isEpochQuorum(server, [...heard.promised, peer])
       ? { guard: 'waits', packet: 'ACKEPOCH' }

@@ -2,7 +2,7 @@
 import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import { answersUntilTick, heardUs, unacknowledgedSinceUs } from '../../server/roles/contacts.ts';
 import type { LeaderRole } from '../../server/roles/leaderRole.ts';
-import { hasEnoughFollowers, isByHeads, isJointQuorum, isQuorum } from '../reference/quorums.ts';
+import { hasEnoughFollowers, isByHeads, isJointQuorum, isQuorum, pendingAt } from '../reference/quorums.ts';
 import type { Broken, Checked, Of, ZabCall } from './guard.ts';
 import { envelopeIn } from './votes.ts';
 import type { QuorumSystem } from '../../configuration/quorum.ts';
@@ -40,7 +40,10 @@ export function judgeHalfTick(
   const old = oldest?.joint?.[0] ?? config.quorum;
   const hasOld =
     old === config.quorum || isQuorum(old, answering(server, before, []).concat(oldest?.acks ?? []));
-  return hasOld && hasQuorum(server, before) ? null : { guard: 'stepDown' };
+  if (hasOld && hasQuorum(server, before)) return null;
+  const voters = [...new Set(answering(server, before, hasOld ? config.quorum.voters : []))];
+  const lacked = !hasOld ? old : isQuorum(config.quorum, voters) ? pendingAt(server)?.quorum : undefined;
+  return { guard: 'stepDown', voters, members: (lacked ?? config.quorum).voters };
 }
 
 const hasQuorum = (server: Checked, before: LeaderRole): boolean =>

@@ -2,7 +2,7 @@
 import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import type { QuorumPacket } from '../../server/message.ts';
 import type { LeaderRole, LearnerHandler } from '../../server/roles/leaderRole.ts';
-import { counterOf, epochOf, type Zxid } from '../../zxid.ts';
+import { counterOf, epochOf, type Zxid, zxidAsPair } from '../../zxid.ts';
 import { isForgotten } from '../chain.ts';
 import { pendingAt } from '../reference/quorums.ts';
 import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
@@ -41,13 +41,14 @@ export const synchronizationGuards: Guards<number> = {
     }
     if (kind === 'truncated') {
       const { zxid, removed } = data as Of<typeof kind>;
-      const isExact = (log.last()?.record.zxid ?? 0) <= zxid && (removed[0] ?? zxid + 1) > zxid;
+      const found = log.last()?.record.zxid ?? 0;
+      const isExact = found <= zxid && (removed[0] ?? zxid + 1) > zxid;
       // After a SNAP, a learner cuts only if it has asked for the snapshot, or to remove records that an earlier snapshot has hidden.
       const isAsked = effectsIn(outbox, 'observe', 'syncReceived').length > 0 || server.needsSnapshot;
       const isHidden = removed.length > 0 && effectsIn(outbox, 'remove').length > 0;
       return (isExact && (isAsked || isHidden)) || !release.gapsRefused
         ? null
-        : { guard: 'truncation', zxid, ...(isExact && { what: 'unasked' }) };
+        : { guard: 'truncation', zxid, found, ...(isExact && { what: 'unasked' }) };
     }
     // Before 3.9.4, logs can have gaps and repeated records, which a leader sends as they are.
     if (kind !== 'syncDecided' || role.kind !== 'leading' || !release.gapsRefused) return null;
@@ -107,23 +108,52 @@ function judgeSync(
       : first?.type === 'trunc'
         ? isSoundCut(first.zxid, shared, later[0], handler) && (!isPromoted || peerZxid > lastProcessedZxid)
         : (shared === peerZxid || counterOf(peerZxid) === 0 || peerZxid === lastProcessedZxid) && !isPromoted;
-  if (!isRightMode) return { guard: 'syncMode', peer, mode: decided.mode, found: peerZxid };
+  if (!isRightMode)
+    return wrongMode(first, isPromoted, { peer, mode: decided.mode, found: peerZxid, shared });
   const { outstanding } = role.proposals;
   const open = learnerType === 'observer' ? [] : outstanding.map(({ record }) => record.zxid);
-  let [proposed, committed] = [0, 0];
-  for (const packet of packets) {
-    const isWrong =
-      (packet.type === 'proposal' &&
-        packet.record.zxid !== (later[proposed] ?? open[proposed - later.length])) ||
-      (packet.type === 'commit' && packet.zxid !== later[committed++]);
-    if (isWrong) return { guard: 'syncContent', peer };
-    if (packet.type === 'proposal') proposed++;
-  }
-  const isWhole = proposed === later.length + open.length && committed === later.length;
-  if (!isWhole || (packets.at(-1)?.type === 'newLeader') === (first?.type === 'snap'))
-    return { guard: 'syncContent', peer };
+  const wrong = wrongPacket(packets, later, open);
+  if (wrong !== null) return { guard: 'syncContent', peer, ...wrong };
   const stale = outstanding.find(({ acks }) => acks.includes(peer));
   return stale === undefined ? null : { guard: 'ack', what: 'oldAck', peer, zxid: stale.record.zxid };
+}
+
+function wrongMode(first: QuorumPacket | undefined, isPromoted: boolean, values: object): Broken {
+  if (first?.type === 'snap') return { guard: 'syncMode', why: 'needlessSnap', ...values };
+  if (isPromoted) return { guard: 'syncMode', why: 'promoted', ...values };
+  return {
+    guard: 'syncMode',
+    ...(first?.type === 'trunc' && { why: 'wrongCut', zxid: first.zxid }),
+    ...values,
+  };
+}
+
+/** Null stands for no packet. */
+const mismatch = (type: string, expected: Zxid | undefined, found: Zxid | undefined) => ({
+  expected: expected === undefined ? null : `${type} ${zxidAsPair(expected)}`,
+  found: found === undefined ? null : `${type} ${zxidAsPair(found)}`,
+});
+
+/** @param later - The committed transactions that the learner lacks. @param open - The outstanding proposals. */
+function wrongPacket(packets: readonly QuorumPacket[], later: readonly Zxid[], open: readonly Zxid[]) {
+  let [proposed, committed] = [0, 0];
+  const nextProposal = (): Zxid | undefined => later[proposed] ?? open[proposed - later.length];
+  for (const packet of packets) {
+    if (packet.type === 'proposal') {
+      if (packet.record.zxid !== nextProposal())
+        return mismatch('PROPOSAL', nextProposal(), packet.record.zxid);
+      proposed++;
+    } else if (packet.type === 'commit') {
+      if (packet.zxid !== later[committed]) return mismatch('COMMIT', later[committed], packet.zxid);
+      committed++;
+    }
+  }
+  if (nextProposal() !== undefined) return mismatch('PROPOSAL', nextProposal(), undefined);
+  if (committed < later.length) return mismatch('COMMIT', later[committed], undefined);
+  // After a SNAP, NEWLEADER follows only once the snapshot is sent.
+  const isSnap = packets[0]?.type === 'snap';
+  if ((packets.at(-1)?.type === 'newLeader') !== isSnap) return null;
+  return { expected: isSnap ? null : 'NEWLEADER', found: isSnap ? 'NEWLEADER' : null };
 }
 
 /** @returns The last committed transaction up to `zxid`, and all later ones. */

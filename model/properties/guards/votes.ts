@@ -47,7 +47,13 @@ function judgeAnswer(server: Checked, call: ZabCall): Broken {
   const isOwed = !isVoter || (notification.state === 'LOOKING' && (!isLooking || isBehind));
   if (posts.length !== Number(isOwed) + Number(isLooking && isVoter)) {
     const more = effectsIn(call.outbox, 'post', 'sender').length - Number(isOwed);
-    return { guard: 'answer', peer, ...(more <= 0 && { what: more < 0 ? 'unanswered' : 'unread' }) };
+    const values = {
+      peer,
+      state: notification.state,
+      round: notification.round,
+      ownRound: server.logicalClock,
+    };
+    return { guard: 'answer', ...values, ...(more <= 0 && { what: more < 0 ? 'unanswered' : 'unread' }) };
   }
   if (!isOwed) return null;
   const { vote, round, state } = (posts.at(-1) as { readonly payload: Envelope }).payload.notification;

@@ -11,13 +11,17 @@ import { read } from './reads.ts';
 import type { Expected } from './writes.ts';
 
 /** Null: nothing is predicted. */
-export type Judgement = 'held' | { readonly expected: string; readonly got: string } | null;
+export type Judgement =
+  | 'held'
+  | { readonly expected: string; readonly got: string }
+  | { readonly why: 'otherZxid' | 'unknownZxid' }
+  | null;
 
 /** @param step - At the zxid of the reply. @param session - Null if it is unknown. */
 export function judgeWrite(step: Step, session: string | null, xid: number, reply: Reply): Judgement {
   const { record } = step;
   const isOwn = record?.cxid === xid && (session === null || record.txn.session === session);
-  if (!isOwn) return { expected: 'its own zxid', got: String(reply.zxid) };
+  if (!isOwn) return { why: 'otherZxid' };
   if (step.reply?.error === 'OK') return compared(step.reply, reply);
   const body = record.txn.type === 'set' || record.txn.type === 'service' ? record.txn.body : undefined;
   const [expected, got] = [step.reply?.error ?? (body && refusalIn(body)) ?? 'OK', outcomeOf(reply)];
@@ -72,7 +76,7 @@ const hasFields = (value: unknown): value is Readonly<Record<string, unknown>> =
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The fields in which a reply differs from another, such as `stat.version 2`. */
-function whatDiffers(own: unknown, other: unknown, name = ''): string {
+export function whatDiffers(own: unknown, other: unknown, name = ''): string {
   if (!hasFields(own) || !hasFields(other)) return `${name} ${JSON.stringify(own)}`.trimStart();
   return Object.keys(own)
     .filter((key) => !equalValues(own[key], other[key]))

@@ -175,7 +175,7 @@ export function onEvent(watcher: Watcher, event: WatchEvent, committed: Committe
   const place = due.findIndex((one) => isSame(one, event));
   if (place < 0) return [null, { expected: due.map(textOf).join(', ') || 'no event', got: textOf(event) }];
   if (event.zxid > 0 && event.zxid !== checked)
-    return [null, { expected: String(checked), got: String(event.zxid) }];
+    return [null, { expected: `zxid ${checked}`, got: `zxid ${event.zxid}` }];
   const next = { ...watcher, watches: afterEvent(watches, event), due: due.toSpliced(place, 1) };
   return [advanced(next, committed), 'held'];
 }

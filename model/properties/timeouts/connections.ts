@@ -12,6 +12,7 @@ import {
   allowedUs,
   areClear,
   blame,
+  mistimed,
   NEVER,
   pingPauseUs,
   type Scene,
@@ -233,7 +234,9 @@ export function onEnded(
   }
   if (isNeedless) return blame(scene, 'needless', process, sinceUs);
   if (silence === undefined || !isTimeout) return null;
-  return atUs < silence.earliestUs ? blame(scene, 'early', process, silence.sinceUs) : HELD;
+  return atUs < silence.earliestUs
+    ? mistimed(scene, 'early', process, silence.sinceUs, silence.earliestUs - silence.sinceUs)
+    : HELD;
 }
 
 /** A learner leaves at a TRUNC, and asks for a snapshot, only if one of its own has transactions that must go. */
@@ -342,7 +345,7 @@ export function overdue(known: Connections, scene: Scene): Finding | null {
   const { seen, states } = scene;
   const { silences, proposer, proposedZxid, proposedUs, patienceUs } = known;
   for (const { latestUs, waiter, sinceUs } of silences)
-    if (seen.atUs > latestUs) return blame(scene, 'late', waiter, sinceUs);
+    if (seen.atUs > latestUs) return mistimed(scene, 'late', waiter, sinceUs, latestUs - sinceUs);
   const lateUs = seen.atUs - proposedUs - patienceUs;
   if (lateUs <= 0 || lateUs <= states.workBoundUs(proposer)) return null;
   known.proposedUs = NEVER;
@@ -355,5 +358,5 @@ export function overdue(known: Connections, scene: Scene): Finding | null {
     const logged = learner.log.at(learner.syncProcessor.soundLength - 1)?.record.zxid ?? 0;
     return line.state !== 'left' && logged < proposedZxid;
   });
-  return isKept ? blame(scene, 'late', proposer, proposedUs) : null;
+  return isKept ? mistimed(scene, 'late', proposer, proposedUs, patienceUs) : null;
 }

@@ -25,6 +25,18 @@ export const blame = ({ seen }: Scene, why: Blame, server: ProcessId, sinceUs: n
   values: { server, why, waitedMs: Math.round((seen.atUs - sinceUs) / 1_000) },
 });
 
+/** A timeout has ended before `limitUs`, or has not ended by then. */
+export function mistimed(
+  scene: Scene,
+  why: 'early' | 'late',
+  server: ProcessId,
+  sinceUs: number,
+  limitUs: number,
+): Finding {
+  const { rows, values } = blame(scene, why, server, sinceUs);
+  return { rows, values: { ...values, limitMs: Math.round(limitUs / 1_000) } };
+}
+
 export const ticksUs = ({ config }: Readonly<Server>, ticks: number): number =>
   ticks * config.tickTime * 1_000;
 

@@ -73,12 +73,13 @@ export const timeoutsKept = {
       needless: 'Server {server} gives up a server that answers',
       secondAttempt:
         'Server {server} gives up a new leadership after {waitedMs} ms, although no fault has hit the election',
-      early: 'A timeout of server {server} ends too early, after {waitedMs} ms',
-      late: 'A timeout of server {server} lasts too long, at least {waitedMs} ms',
-      granted: 'Server {server} grants a session timeout of {waitedMs} ms, against its settings',
+      early: 'A timeout of server {server} ends after {waitedMs} ms, but must last {limitMs} ms',
+      late: 'A timeout of server {server} has lasted {waitedMs} ms, but must end within {limitMs} ms',
+      granted:
+        'Server {server} grants a session timeout of {waitedMs} ms, but its settings give {limitMs} ms',
       leftOver: 'The timer {timer} of server {server} still runs, although its wait has ended',
       notSet: 'Server {server} waits without its timer {timer}',
-      wrongLength: 'The timer {timer} of server {server} is not as long as the settings say',
+      wrongLength: 'The timer {timer} of server {server} is set to {lengthMs} ms instead of {limitMs} ms',
     })[p.why] ?? 'Server {server} waits for {waitedMs} ms, although nothing holds it up',
   check: check<Ghost, QuietTail>({
     watches: [

@@ -26,6 +26,8 @@ const QUORUM_WAIT = 'rendezvous';
 interface Mistake {
   readonly timer: string;
   readonly why: 'leftOver' | 'notSet' | 'wrongLength';
+  readonly lengthMs?: number;
+  readonly limitMs?: number;
 }
 
 type Timers = readonly TimerView[];
@@ -49,7 +51,9 @@ function compared(timers: Timers, timer: string, wantedUs: number, key = 0): Mis
     const one = timers[index] as TimerView;
     if (one.isCancelled || one.key !== key || one.timer !== timer) continue;
     if (wantedUs === OFF) return { timer, why: 'leftOver' };
-    return wantedUs === ANY_LENGTH || wantedUs === one.delayUs ? null : { timer, why: 'wrongLength' };
+    return wantedUs === ANY_LENGTH || wantedUs === one.delayUs
+      ? null
+      : { timer, why: 'wrongLength', lengthMs: one.delayUs / 1_000, limitMs: wantedUs / 1_000 };
   }
   return wantedUs === OFF ? null : { timer, why: 'notSet' };
 }
@@ -166,7 +170,7 @@ function withoutDeadline(
 ): Mistake | null {
   if (tracker === null || tracker.sessions.size > SESSIONS_MAX) return null;
   const { sessions, queue } = tracker;
-  if (queue.tickMs !== tickMs) return { timer, why: 'wrongLength' };
+  if (queue.tickMs !== tickMs) return { timer, why: 'wrongLength', lengthMs: queue.tickMs, limitMs: tickMs };
   if (queue.expiries.size > sessions.size || queue.buckets.size > queue.expiries.size)
     return { timer, why: 'leftOver' };
   if (queue.expiries.size === sessions.size) return null;

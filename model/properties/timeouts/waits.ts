@@ -5,7 +5,7 @@ import type { ZabObservation } from '../../server/observation.ts';
 import { asServer, type Server } from '../../server/server.ts';
 import { type ByProcess, setFor } from '../byProcess.ts';
 import { establishedLeader } from '../quietTail.ts';
-import { allowedUs, areClear, blame, type Scene, steadyServer, ticksUs } from './pace.ts';
+import { allowedUs, areClear, blame, mistimed, type Scene, steadyServer, ticksUs } from './pace.ts';
 import { LAST_WAIT_US } from './timers.ts';
 
 /** Of a server that has been steady since. */
@@ -55,9 +55,9 @@ const ROUNDING_US = 2_000;
 function judged(wait: Wait, leastUs: number, mostUs: number, scene: Scene): Finding {
   const { process, atUs } = scene.seen;
   const waitedUs = atUs - wait.sinceUs;
-  if (waitedUs + ROUNDING_US < leastUs) return blame(scene, 'early', process, wait.sinceUs);
+  if (waitedUs + ROUNDING_US < leastUs) return mistimed(scene, 'early', process, wait.sinceUs, leastUs);
   const slackUs = ROUNDING_US + wait.workUs + scene.states.workBoundUs(process);
-  return waitedUs > mostUs + slackUs ? blame(scene, 'late', process, wait.sinceUs) : HELD;
+  return waitedUs > mostUs + slackUs ? mistimed(scene, 'late', process, wait.sinceUs, mostUs) : HELD;
 }
 
 /** A leader that is not established gives up. */
@@ -97,7 +97,7 @@ export function onLastWaitEnded({ lastWaitsUs }: Waits, scene: Scene): Finding |
   setFor(lastWaitsUs, process, undefined);
   const server = steadyServer(process, scene);
   if (server === null || isOn(server.config, 'no-finalize-wait')) return null;
-  return atUs - sinceUs < LAST_WAIT_US ? blame(scene, 'early', process, sinceUs) : null;
+  return atUs - sinceUs < LAST_WAIT_US ? mistimed(scene, 'early', process, sinceUs, LAST_WAIT_US) : null;
 }
 
 /** The first resend may find a connection that a restart has ended, and the second may meet a server in its last wait. */
@@ -164,7 +164,13 @@ export function onOpened(
   const why = granted.every((ms) => ms < timeoutMs) ? 'late' : 'early';
   return {
     rows: [scene.seen.row],
-    values: { server: opened.server, why, what: 'granted', waitedMs: timeoutMs },
+    values: {
+      server: opened.server,
+      why,
+      what: 'granted',
+      waitedMs: timeoutMs,
+      limitMs: [...new Set(granted)],
+    },
   };
 }
 
@@ -181,8 +187,10 @@ export function onExpired(
     return null;
   const { silentMs, timeoutMs } = expiry;
   const sinceUs = atUs - silentMs * 1_000;
-  if (silentMs < timeoutMs) return blame(scene, 'early', process, sinceUs);
+  if (silentMs < timeoutMs) return mistimed(scene, 'early', process, sinceUs, timeoutMs * 1_000);
   if (silentMs * 1_000 <= timeoutMs * 1_000 + ticksUs(server, 1) + ROUNDING_US) return HELD;
   // Timers that end during a pause fire when it does.
-  return atUs - scene.quiet.sinceUs > ROUNDING_US ? blame(scene, 'late', process, sinceUs) : null;
+  return atUs - scene.quiet.sinceUs > ROUNDING_US
+    ? mistimed(scene, 'late', process, sinceUs, timeoutMs * 1_000 + ticksUs(server, 1))
+    : null;
 }

@@ -10,12 +10,12 @@ export const properties = {
       ({
         needless: '服务器 {server} 放弃了一台仍在应答的服务器',
         secondAttempt: '没有故障干扰选举，服务器 {server} 却在 {waitedMs} 毫秒后放弃了新的领导关系',
-        early: '服务器 {server} 的一个超时过早结束，只过了 {waitedMs} 毫秒',
-        late: '服务器 {server} 的一个超时过长，至少有 {waitedMs} 毫秒',
-        granted: '服务器 {server} 给出的会话超时是 {waitedMs} 毫秒，与配置不符',
+        early: '服务器 {server} 的一个超时应持续 {limitMs} 毫秒，却在 {waitedMs} 毫秒后就结束了',
+        late: '服务器 {server} 的一个超时应在 {limitMs} 毫秒内结束，却已持续 {waitedMs} 毫秒',
+        granted: '服务器 {server} 给出的会话超时是 {waitedMs} 毫秒，而按配置应为 {limitMs} 毫秒',
         leftOver: '等待已经结束，服务器 {server} 的定时器 {timer} 却仍在运行',
         notSet: '服务器 {server} 在等待，却没有设置定时器 {timer}',
-        wrongLength: '服务器 {server} 的定时器 {timer} 的时长与配置不符',
+        wrongLength: '服务器 {server} 的定时器 {timer} 被设为 {lengthMs} 毫秒，而不是 {limitMs} 毫秒',
       })[p.why] ?? '服务器 {server} 等待了 {waitedMs} 毫秒，而它并未受到任何阻碍',
   },
   'client connections end for a reason': {

@@ -33,9 +33,13 @@ export const properties = {
     sentence:
       '参与者据以作出决定的每一票，都确由其投票者投出；若投票者当时也在寻找领导者，则是在该轮投出。服务器只计每个投票者最新的一票，不会漏掉法定人数或更优的选票。',
     damage: (p) =>
-      p.why === 'miscounted'
-        ? '服务器 {server} 算错了 {voter} 的选票'
-        : '服务器 {server} 在第 {round} 轮把 {voter} 计入选票 {vote}，但 {voter} 在该轮并未选定这张选票',
+      ({
+        oldRound: '服务器 {server} 在第 {ownRound} 轮仍计入 {voter} 第 {round} 轮的选票',
+        notOnce: '服务器 {server} 应把 {voter} 投给 {vote} 的选票恰好计一次，计入的却是：{votes}',
+        quorumOverlooked: '服务器 {server} 已有法定人数（{voters}）投给 {vote} 的选票，却没有开始最后的等待',
+        betterOverlooked: '{voter} 投给 {vote} 的选票更优，服务器 {server} 却仍在等待选定 {own}',
+      })[p.why] ??
+      '服务器 {server} 在第 {round} 轮把 {voter} 计入选票 {vote}，但 {voter} 在该轮并未选定这张选票',
   },
   'quorum behind a decision': {
     title: '领导者由法定人数选出',
@@ -49,7 +53,7 @@ export const properties = {
     title: '选票次序一致',
     sentence:
       '没有一张选票既优于又劣于另一张选票。更优的选票依次看纪元、zxid 和编号，较高者胜。服务器只回复落后的投票者。',
-    damage: '投给 {votes} 的两张选票互相胜过对方',
+    damage: '服务器 {server} 推翻了先前的比较：投给 {votes} 的两张选票互相胜过对方',
   },
   'a leader counts itself': {
     title: '领导者把自己算在内',

@@ -5,7 +5,7 @@ export const properties = {
   'one configuration per version': {
     title: '每个版本一份配置',
     sentence: '同一个版本在所有服务器上表示相同的成员。',
-    damage: '两个不同的配置都用了版本 {zxid}',
+    damage: '服务器 {server} 上出现了第二个使用版本 {zxid} 的配置',
   },
   'configuration never goes back': {
     title: '配置不会倒退',

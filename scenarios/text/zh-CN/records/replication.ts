@@ -3,7 +3,7 @@ import type { Facts } from '../../../../model/properties/harm.ts';
 import type { PropertyTranslations, VariantTranslations } from './translations.ts';
 
 const place = (p: Facts, key: string): string => (p.has(key) ? `紧接在 {${key}:zxid} 之后` : '是第一个事务');
-const twoPayloads = '两个不同的事务都用了 zxid {zxid}';
+const twoPayloads = '服务器 {server} 上出现了第二个使用 zxid {zxid} 的事务：{txns}';
 
 export const properties = {
   integrity: {
@@ -117,7 +117,7 @@ export const properties = {
   'proposals are synced before their ACK': {
     title: '先落盘后确认',
     sentence: '服务器只有在提案已写入磁盘并同步之后，才会确认它。',
-    damage: '服务器 {server} 在 {entry} 落盘之前就确认了它',
+    damage: '服务器 {server} 在 {entry} 落盘之前就确认了它，其磁盘止于 {synced:zxid}',
   },
   'committed is on a quorum of disks': {
     title: '提交的事务已在法定人数的磁盘上',
@@ -139,7 +139,18 @@ export const properties = {
   'no protocol violation': {
     title: '没有违反协议',
     sentence: '不会有服务器收到在各方都遵守协议时不可能出现的消息，也不会有服务器以不成立的理由放弃。',
-    damage: '服务器 {server} 收到来自 {peer} 的消息，却无法处理',
+    damage: (p) =>
+      ({
+        proposalGap: '服务器 {server} 收到 {peer} 的 PROPOSAL {zxid}，而它等待的是 {expected:zxid}',
+        commitMismatch:
+          '服务器 {server} 收到 {peer} 的 COMMIT {zxid}，而它最早的待提交提案是 {expected:zxid}',
+        commitWithoutProposal: '服务器 {server} 收到 {peer} 的 COMMIT {zxid}，而它没有待提交的提案',
+        ackUnknown: '服务器 {server} 收到 {peer} 的 ACK {zxid}，而它没有这个提案',
+        newLeaderAckOfOtherEpoch:
+          '服务器 {server} 收到 {peer} 的 ACK {zxid}，而它等待的是 NEWLEADER 的 ACK（{expected:zxid}）',
+        truncToUnknown: '服务器 {server} 收到 {peer} 的 TRUNC {zxid}，却无法在该处截断日志',
+        committedLogGap: '服务器 {server} 即将应用 {zxid}，却缺少它之前的事务',
+      })[p.why] ?? '服务器 {server} 收到来自 {peer} 的消息，却无法处理',
   },
   'a request is answered': {
     title: '请求得到应答',

@@ -10,7 +10,7 @@ export const properties = {
   'no ephemeral outlives its session': {
     title: '临时节点不比会话更长久',
     sentence: '服务器应用了会话的结束之后，不再有该会话的临时节点。',
-    damage: '会话已经结束，服务器 {server} 却还保留着它的临时节点',
+    damage: '会话已经结束，服务器 {server} 却还保留着它的临时节点 {path}',
   },
   'a live session does not expire': {
     title: '活跃的会话不会过期',
@@ -36,44 +36,50 @@ export const properties = {
   'no client sees an older state': {
     title: '客户端不会看到更旧的状态',
     sentence: '在同一会话中，无论由哪台服务器应答，后一个应答所依据的状态都不旧于前一个。',
-    damage: '客户端 {client} 见过 {before:zxid} 的数据，之后却看到 {zxid} 的数据',
+    damage: '客户端 {client} 见过 {before:zxid} 的数据，服务器 {server} 之后却给它看 {zxid} 的数据',
   },
   'an event comes before the data': {
     title: '事件先于数据',
     sentence: '客户端先收到监视事件，然后才会收到能反映该变化的应答。',
     damage: (p) =>
-      `客户端 {client} 在收到监视事件之前就看到了 ${p.has('path') ? '{path}' : '{entry}'} 的变化`,
+      `客户端 {client} 在收到监视事件之前就从服务器 {server} 看到了 ${p.has('path') ? '{path}' : '{entry}'} 的变化`,
   },
   'answers are current': {
     title: '回复不落后',
     sentence: '回复的 zxid 不低于其中节点的 zxid；sync 的回复涵盖客户端请求时该纪元的领导者已提交的事务。',
-    damage: '客户端 {client} 得到的应答的 zxid 是 {zxid}，而它至少应为 {expected:zxid}',
+    damage:
+      '服务器 {server} 回复客户端 {client} 的 {request} 时给出的 zxid 是 {zxid}，而它至少应为 {expected:zxid}',
   },
   'replies match the reference': {
     title: '回复与参考服务器一致',
     sentence: '每个回复都与单台服务器按顺序执行已提交的请求、直到该回复的 zxid 时给出的回复相同。',
-    damage: '结果与单台服务器的不同：应为 {expected}，实为 {got}',
+    damage: (p) =>
+      ({
+        otherZxid: '服务器 {server} 回复 {request} 时给出的 zxid 是 {zxid}，而这不是该写入的 zxid',
+        unknownZxid: '服务器 {server} 回复 {request} 时给出的 zxid 是 {zxid}，而没有任何事务使用它',
+      })[p.why] ??
+      `服务器 {server} ${p.has('request') ? '对 {request} 的回复' : '的提案 {entry} '}与单台服务器的不同：应为 {expected}，实为 {got}`,
   },
   'events match the reference': {
     title: '事件与参考服务器一致',
     sentence:
       '客户端收到的事件恰好是其监视和已提交的请求所应产生的事件，顺序一致，且先于来自更新状态的任何回复。',
-    damage: '客户端 {client} 的事件与其监视不符：应为 {expected}，实为 {got}',
+    damage: '服务器 {server} 发出的事件与客户端 {client} 的监视不符：应为 {expected}，实为 {got}',
   },
   'writes keep their client order': {
     title: '写入保持客户端的顺序',
     sentence: '一个会话的写入按客户端发送的顺序生效，即使更换了连接也是如此。',
-    damage: '客户端的写入在 {entry} 处生效的顺序不对',
+    damage: '服务器 {server} 先应用了同一客户端较晚发出的写入，然后才应用 {entry}',
   },
   'a watch fires': {
     title: '监视会触发',
     sentence: '故障结束后，只要被监视的 znode 发生了变化，保持连接的客户端就会及时收到事件。',
-    damage: '客户端 {client} 监视的 znode 变了，它到 {deadlineUs} 仍没有收到事件',
+    damage: '客户端 {client} 监视的 znode 变了，它到 {deadlineUs} 仍没有收到服务器 {server} 的事件',
   },
   'a silent session expires': {
     title: '沉默的会话会过期',
     sentence: '故障结束后，客户端保持沉默的会话会及时结束，且其结束会被提交。',
-    damage: '客户端一直沉默，它的会话到 {deadlineUs} 却仍未结束',
+    damage: '客户端一直沉默，领导者 {leader} 到 {deadlineUs} 却仍未结束它的会话',
   },
 } satisfies Partial<PropertyTranslations>;
 

@@ -1,0 +1,144 @@
+/** Where to look for the origin of a wrong value, by the names that `ruleNamesOf` gives. */
+import { differentZnode, proposal, session, unanswered, watch, znode } from './ofClients.ts';
+import {
+  configuration,
+  earlier,
+  failedWrite,
+  heard,
+  input,
+  lastEnds,
+  lastExchange,
+  promise,
+  reason,
+  sender,
+  tally,
+  timerBehind,
+  lastValue,
+  voters,
+} from './ofDecisions.ts';
+import {
+  acks,
+  lastStart,
+  misplaced,
+  snapshot,
+  synchronisation,
+  unacknowledged,
+  way,
+} from './ofTransactions.ts';
+import type { Finder } from './scene.ts';
+
+/** For a rule that is not listed: what the decision contradicts, and what has led to it. */
+export const usualFinders: readonly Finder[] = [earlier, input];
+
+const groups: readonly (readonly [rules: readonly string[], finders: readonly Finder[]])[] = [
+  [['ownVote'], [lastValue('currentEpoch'), lastValue('zxid')]],
+  [
+    ['counting', 'joins', 'staysOut', 'counted votes were cast'],
+    [input, tally],
+  ],
+  [
+    ['decision', 'quorum behind a decision'],
+    [voters, tally, input],
+  ],
+  [
+    ['refusal', 'promiseOnce', 'epochs never decrease'],
+    [promise, lastValue('acceptedEpoch'), input],
+  ],
+  [
+    ['promised', 'ownHistory'],
+    [lastValue(), input],
+  ],
+  [
+    ['epochQuorum', 'promiseQuorum', 'historyQuorum', 'waits', 'a leader counts itself'],
+    [voters, input],
+  ],
+  [
+    ['leadership uniqueness', 'one elected leader per round'],
+    [earlier, voters],
+  ],
+  [['syncMode', 'syncContent', 'truncation'], [synchronisation]],
+  [['leftOver'], [way('synced', 'expected'), synchronisation]],
+  [['history is synced before the ACK of NEWLEADER'], [way('synced', 'zxid'), synchronisation]],
+  [['history is applied before serving'], [way('applied', 'zxid'), synchronisation]],
+  [['history consistency'], [misplaced('logged')]],
+  [['restart preserves acknowledged state'], [snapshot, lastStart, misplaced('logged')]],
+  [
+    ['restart preserves acknowledged state: unloadable'],
+    [snapshot, lastStart, way('synced', 'lacks', 'acked'), earlier],
+  ],
+  [['ack'], [acks, input]],
+  [
+    ['commit', 'committed is on a quorum of disks'],
+    [voters, acks],
+  ],
+  [['proposals are synced before their ACK'], [failedWrite, way('synced', 'zxid')]],
+  [['integrity'], [way(undefined, 'zxid'), synchronisation]],
+  [
+    [
+      'agreement',
+      'total order',
+      'prefix consistency',
+      'local primary order',
+      'global primary order',
+      'contiguity',
+    ],
+    [misplaced('applied')],
+  ],
+  [['no protocol violation'], [sender, synchronisation]],
+  [
+    ['no protocol violation: proposalGap', 'no protocol violation: commitMismatch'],
+    [way('applied', 'expected'), way(undefined, 'zxid'), sender],
+  ],
+  [['no protocol violation: commitWithoutProposal'], [way('logged', 'zxid'), sender]],
+  [['no protocol violation: committedLogGap'], [misplaced('applied')]],
+  [['stored'], [failedWrite, input]],
+  [
+    ['staysDown', 'exit', 'logUnreadable'],
+    [reason, input],
+  ],
+  [
+    ['drops', 'givesUp', 'excuse', 'timeouts are kept: needless', 'timeouts are kept: early'],
+    [reason, heard, input],
+  ],
+  [['stepDown', 'keepsSlow'], [heard]],
+  [['timeouts are kept: late'], [reason, heard]],
+  [['timeouts are kept: slow'], [timerBehind, tally]],
+  [['timeouts are kept: secondAttempt'], [reason, lastExchange]],
+  [['a leader is established'], [lastEnds, lastExchange]],
+  [['a change ends'], [configuration, lastExchange]],
+  [['a request is answered'], [unanswered]],
+  [['a request is answered: uncommitted'], [acks, unacknowledged]],
+  [['a write reaches every server'], [way('applied', 'zxid'), lastEnds]],
+  [['equal trees'], [differentZnode]],
+  [
+    ['effect', 'no ephemeral outlives its session', 'writes keep their client order'],
+    [proposal, znode],
+  ],
+  [['the tree is kept in order'], [znode, input]],
+  [
+    ['replies match the reference', 'answers are current'],
+    [proposal, znode],
+  ],
+  [
+    ['events match the reference', 'an event comes before the data', 'a watch fires'],
+    [watch, input],
+  ],
+  [
+    ['a live session does not expire', 'a silent session expires'],
+    [reason, session],
+  ],
+  [
+    [
+      'one configuration per version',
+      'configuration never goes back',
+      'configurations form a chain',
+      'no leader under an older configuration',
+      'a learner follows its configuration',
+    ],
+    [earlier, configuration, input],
+  ],
+];
+
+export const findersByRule: ReadonlyMap<string, readonly Finder[]> = new Map(
+  groups.flatMap(([rules, finders]) => rules.map((rule) => [rule, finders] as const)),
+);

@@ -33,7 +33,10 @@ export const english = {
   /** The parts of the manual that have commands, in its order. */
   groups: { start: 'Start', learn: 'Learn', test: 'Test your code', operate: 'Operate', find: 'Find bugs' },
   usage: '[options]',
-  helpCommand: ['zablab help [command]', 'print the help for a command, or for a verb of --do such as kill'],
+  helpCommand: [
+    'zablab help [command]',
+    'print the help for a command, a verb such as kill, or tickTime, initLimit or syncLimit',
+  ],
   storiesAbout: 'Stories that use this verb',
   servers: serverWords,
   examples: {

@@ -60,12 +60,17 @@ async function answer(argv: readonly string[], context: Context): Promise<number
   const command = commands.find((one) => one.name === name);
   if (command === undefined && name !== undefined && name !== 'help') {
     if (first !== 'help' && !typed.some(asksForPage)) throw await unknownCommand(name, context);
+    const { pageText } = await import('../arguments/helpPages.ts');
+    const ofSetting = (await import('../arguments/settingPage.ts')).settingPage(name, context.language);
+    if (ofSetting !== null) {
+      stdout.write(pageText(ofSetting, context));
+      return EXIT.ok;
+    }
     const { verbMeant } = await import('../../scenarios/story/intervention/corrections.ts');
     const verb = verbMeant(first === 'help' ? rest : [name]);
     // A misspelt command is not taken for a verb.
     if (verb === undefined || (verb.verb !== name && suggest(name, commandNames) !== null))
       throw await unknownCommand(name, context);
-    const { pageText } = await import('../arguments/helpPages.ts');
     const { verbPage } = await import('../arguments/verbPage.ts');
     stdout.write(pageText(verbPage(verb, context.language), context));
     return EXIT.ok;

@@ -18,7 +18,7 @@ export const chinese: TextsOf<typeof english, Key> = {
   },
   groups: { start: '入门', learn: '学习', test: '测试你的代码', operate: '运维', find: '查找缺陷' },
   usage: '[选项]',
-  helpCommand: ['zablab help [命令]', '某个命令或 --do 的某个动词的说明'],
+  helpCommand: ['zablab help [命令]', '某个命令、--do 的动词，或 tickTime、initLimit、syncLimit 的说明'],
   storiesAbout: '用到这个动词的故事',
   servers: serverWords,
   examples: {

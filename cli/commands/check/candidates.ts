@@ -64,6 +64,7 @@ export async function selection(
   const { shard = WHOLE, fuzz } = valuesOf(checkCommand.options, typed);
   const {
     until,
+    homework,
     noBuiltIn,
     builtIn: hasBuiltIn = paths.length === 0 && noBuiltIn !== true,
     ...options
@@ -74,6 +75,8 @@ export async function selection(
   requireUsed(paths, files, { ...options, builtIn: hasBuiltIn });
   if (untilOf(typed.until) !== null && !(await hasProgram(files, context)))
     throw new InputError({ id: 'wrong.onlyOfPrograms', params: { option: '--until' } });
+  const lists = files.filter(({ subject }) => subject === 'homework');
+  if (homework !== undefined && lists.length === 0) throw new InputError(checkMessage('wrong.noHomework'));
   const searched = files.filter(isChangeable).length + Number(hasBuiltIn);
   // With `--fuzz`, the seed is that of the search.
   const search =
@@ -96,10 +99,7 @@ export async function selection(
   // Shards take turns with stories and files, and each does its part of every search.
   const isOwn = (index: number): boolean => index % shard.count === shard.index - 1;
   const candidates = builtIn.filter((_, index) => isOwn(index));
-  const marksOf = homeworkMarks(
-    files.filter(({ subject }) => subject === 'homework'),
-    context,
-  );
+  const marksOf = homeworkMarks(lists, homework?.trim(), context);
   for (const file of all) {
     if (!('subject' in file)) {
       candidates.push(skippedCandidate({ ...file, subject: 'other' }, context.text(file.why)));

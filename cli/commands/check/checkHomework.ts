@@ -3,7 +3,7 @@ import { conditionsMet } from '../../../scenarios/run/markExercise.ts';
 import { changeCount, type Exercise, exerciseNamed } from '../../../scenarios/story/exercises.ts';
 import { answerTo, caseOf, studentKey, TAUGHT } from '../../../scenarios/story/homework.ts';
 import { ageOf, changesIn } from '../../../scenarios/story/link/changesIn.ts';
-import { type HandIn, homeworkIn } from '../../../scenarios/story/link/handIn.ts';
+import { homeworkIn } from '../../../scenarios/story/link/handIn.ts';
 import { simulatedText } from '../../../scenarios/text/simulated.ts';
 import { readWith } from '../../files/inputFile.ts';
 import { type Checked, judged, runRemark } from '../../output/report/record.ts';
@@ -12,30 +12,31 @@ import { inputErrorLine } from '../../terminal/errors.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import type { CheckedFile } from './checkedFiles.ts';
 import { type Candidate, skippedCandidate } from './checkResult.ts';
-import { type ListRow, rowsOf } from './classList.ts';
+import { rowsOf } from './classList.ts';
+import { HandIns, type HomeworkEntry, type Objection, placeOf, type RowEntry } from './handIns.ts';
 import { checkMessage } from './texts.ts';
 import { asText } from '../../../scenarios/story/syntax/decode.ts';
 
-/** A row with one of its links, or without any. */
-interface Entry extends ListRow {
-  readonly file: CheckedFile;
+interface Entry extends RowEntry {
   readonly params: URLSearchParams;
-  readonly handIn: HandIn | null;
   readonly exercise: Exercise | null;
-  /** Equal for copies of a link. */
-  readonly key: string;
 }
 
-type Mark = readonly [outcome: 'right' | 'wrong' | 'skipped', CliMessage];
+type Mark = Objection | readonly [outcome: 'right', CliMessage];
 
 const LABEL_CHARACTERS_MAX = 40;
-const placeOf = ({ file, line }: Entry): string => `${file.shown}:${line}`;
+const clipped = (text: string): string => Array.from(text).slice(0, LABEL_CHARACTERS_MAX).join('');
 
-/** @param files - All lists: a link may be copied from another one. @returns The marks of one of them. */
-export function homeworkMarks(files: readonly CheckedFile[], context: Context) {
+/**
+ * @param files - All lists: a link may be copied from another one.
+ * @param assigned - The name of the homework; by default, the one that most students of a list have answered.
+ * @returns The marks of one of the lists.
+ */
+export function homeworkMarks(files: readonly CheckedFile[], assigned: string | undefined, context: Context) {
   const all = files.flatMap((file) => entriesIn(file, context));
+  const handIns = new HandIns(all, assigned);
   return (file: CheckedFile): readonly Candidate[] =>
-    all.filter((entry) => entry.file === file).map((entry) => candidateOf(entry, all, context));
+    all.filter((entry) => entry.file === file).map((entry) => candidateOf(entry, all, handIns, context));
 }
 
 /** @returns What the answers were marked against, once for all of them; nothing if there was no answer. */
@@ -46,29 +47,40 @@ export const markedTexts = (done: readonly Checked[], context: Context): readonl
 
 const entriesIn = (file: CheckedFile, { language }: Context): readonly Entry[] =>
   rowsOf(readWith(file.open(), asText), file.shown).flatMap((row) => {
-    const entries = (row.links.length === 0 ? [''] : row.links).map((link) => {
-      const params = new URLSearchParams(link);
-      const [handIn, exercise] = [homeworkIn(params), exerciseNamed(params.get('lesson'), language)];
-      const key = handIn
-        ? [handIn.homework, studentKey(handIn.student), handIn.answer]
-        : [exercise?.name, changesIn(params)];
-      return { ...row, file, params, handIn, exercise, key: JSON.stringify(key) };
-    });
+    const entries = (row.links.length === 0 ? [{ link: '', column: 0 }] : row.links).map(
+      ({ link, column }) => {
+        const params = new URLSearchParams(link);
+        const [handIn, exercise] = [homeworkIn(params), exerciseNamed(params.get('lesson'), language)];
+        const key = handIn
+          ? [handIn.homework, studentKey(handIn.student), handIn.answer]
+          : [exercise?.name, changesIn(params)];
+        return { ...row, file, column, params, handIn, exercise, key: JSON.stringify(key) };
+      },
+    );
     const answers = entries.filter(({ handIn, exercise }) => handIn ?? exercise);
     return answers.length > 0 ? answers : entries.slice(0, 1);
   });
 
-function candidateOf(entry: Entry, all: readonly Entry[], context: Context): Candidate {
-  const { file, line, handIn, exercise } = entry;
-  const label = Array.from(entry.label).slice(0, LABEL_CHARACTERS_MAX).join('');
-  const same = all.filter(({ key }) => key === entry.key);
-  // The student who has copied may be the first in the list.
-  const owner = same.find((one) => handIn && isNamedIn(one.label, handIn.student)) ?? same[0] ?? entry;
-  const shown = (owner === entry && handIn?.student) || label || placeOf(entry);
-  const about = { subject: 'homework', shown, folder: file.folder } as const;
+const isOfHomework = (entry: Entry): entry is Entry & HomeworkEntry => entry.handIn !== null;
+
+/** The name in the row. A row without one has the name in its link. */
+function shownOf(entry: Entry): string {
+  const { names, handIn, label } = entry;
+  const isNamed = names.some((name) => /\p{L}/u.test(name));
+  const typed = isNamed || !handIn?.student ? [] : [handIn.student];
+  return clipped([...names, ...typed].join(', ') || label) || placeOf(entry);
+}
+
+function candidateOf(entry: Entry, all: readonly Entry[], handIns: HandIns, context: Context): Candidate {
+  const { file, line, exercise } = entry;
+  const label = clipped(entry.label);
+  const about = { subject: 'homework', shown: shownOf(entry), folder: file.folder } as const;
   const markOf = (): Mark => {
-    if (handIn) return homeworkMark(entry, handIn, owner, all);
-    if (exercise) return exerciseMark(entry, exercise, owner, context);
+    if (isOfHomework(entry)) return homeworkMark(entry, handIns, context);
+    const homework = exercise && handIns.homeworkOwedBy(entry);
+    if (homework) return ['wrong', checkMessage('check.exerciseInstead', { homework })];
+    if (exercise)
+      return exerciseMark(entry, exercise, all.find(({ key }) => key === entry.key) ?? entry, context);
     if (entry.links.length > 0) return ['wrong', checkMessage('check.otherLink')];
     return entry.kind === 'student'
       ? ['wrong', checkMessage('check.noLink')]
@@ -82,7 +94,9 @@ function candidateOf(entry: Entry, all: readonly Entry[], context: Context): Can
         isInterrupted,
       );
     const seen = { kind: 'expectation', name: 'homework', outcome: 'seen' } as const;
-    const account = [outcome === 'right' ? seen : runRemark('bad', 'homework', mark)];
+    const account = [
+      outcome === 'right' ? seen : runRemark(outcome === 'unsure' ? 'missed' : 'bad', 'homework', mark),
+    ];
     const originOf = () => ({ file: file.shown, position: { line, column: 1 } });
     const checked = judged(about, { account, summary, command: [], originOf }, context);
     return Promise.resolve({ ...checked, row: { path: file.shown, line, label: entry.label } });
@@ -93,31 +107,17 @@ function candidateOf(entry: Entry, all: readonly Entry[], context: Context): Can
   };
 }
 
-const wordsOf = (text: string): readonly string[] => studentKey(text).match(/[\p{L}\p{N}]+/gu) ?? [];
-const isNamedIn = (label: string, student: string): boolean =>
-  wordsOf(student).every((word) => wordsOf(label).includes(word));
-
-function homeworkMark(entry: Entry, handIn: HandIn, owner: Entry, all: readonly Entry[]): Mark {
-  const { homework, student, answer } = handIn;
+function homeworkMark(entry: HomeworkEntry, handIns: HandIns, context: Context): Mark {
+  const { homework, answer } = entry.handIn;
   if (answer === null) return ['wrong', checkMessage('check.noAnswer')];
-  if (owner !== entry) {
-    // A student may send a form twice, and a reply may quote a link.
-    const { label, file } = entry;
-    const isSameRow = label === owner.label && (label !== '' || file === owner.file);
-    const isOwn = isSameRow || label.startsWith('>') || isNamedIn(label, student);
-    return [isOwn ? 'skipped' : 'wrong', checkMessage('check.copied', { student, place: placeOf(owner) })];
-  }
-  const first = all.find(
-    ({ handIn: one }) =>
-      one?.answer && one.homework === homework && studentKey(one.student) === studentKey(student),
-  );
-  if (first?.key !== entry.key) return ['wrong', checkMessage('check.secondAnswer', { homework })];
-  const right = answerTo(caseOf(handIn));
+  const objection = handIns.objectionTo(entry);
+  if (objection !== null && objection[0] !== 'unsure') return objection;
+  const right = answerTo(caseOf(entry.handIn));
   const isRight = right.leader === answer.leader && right.rung === answer.rung;
-  return [
-    isRight ? 'right' : 'wrong',
-    checkMessage('check.answer', { homework, answer, right: isRight ? null : right }),
-  ];
+  const mark = checkMessage('check.answer', { homework, answer, right: isRight ? null : right });
+  if (objection === null) return [isRight ? 'right' : 'wrong', mark];
+  // The teacher may know what the list does not say.
+  return ['unsure', checkMessage('check.unsure', { why: context.text(objection[1]), isRight })];
 }
 
 /** Its link has no name, and two students may find the same solution. So a repeated one is named, and still counts. */

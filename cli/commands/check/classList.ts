@@ -5,10 +5,12 @@ export interface ListRow {
   readonly line: number;
   /** `student`: a row of a table, which must have a link. `text`: a heading, or a line of any other text. */
   readonly kind: 'student' | 'text';
-  /** Its words without links and times. They say whose row it is. */
+  /** Its words without links and times. */
   readonly label: string;
-  /** Of the page: what follows each `#`. */
-  readonly links: readonly string[];
+  /** The parts of its label that say whose row it is: names, numbers and mail addresses. */
+  readonly names: readonly string[];
+  /** Of the page: what follows each `#`. `column`: its cell in a table. */
+  readonly links: readonly { readonly link: string; readonly column: number }[];
 }
 
 /** The rung ends a whole link, whatever follows it. */
@@ -19,6 +21,14 @@ const WRAPPED = /%23(?:homework|story)%3D[\w%+.*~-]*/gi;
 const ADDRESSES = /(?:https?|file):\/\/[!-~]*|#\w+=[!-~]*/g;
 const TIMES = /\b\d{1,4}[-/.]\d\d?[-/.]\d{1,4}T?|\d\d?:\d\d[\d:.]*(?: ?[AP]M)?(?:Z| ?(?:GMT|UTC)\S*)?/g;
 const WORD = /[\p{L}\p{N}]/u;
+
+const NAME_HEADING = /name|姓名|名字/i;
+/** A heading with such a word, or the words before a link, are not about who a student is. */
+const NOT_A_NAME =
+  /\b(?:answer|solution|link|url|homework|exercise|comment|remark|note|message|class|group|course|time|timestamp|date|hello|hi|here|thanks)s?\b|答案|链接|作业|练习|备注|留言|班|课程|时间|日期|你好|谢谢/i;
+/** One word, or up to four with capitals. */
+const NAME = /^(?:[^\s>]+|\p{Lu}\S*(?: \p{Lu}\S*){1,3})$/u;
+const SENTENCE = /\p{Script=Han}{5}|^\p{Lu}\S* .* \p{Ll}\S*$/u;
 
 const linksIn = (text: string): readonly string[] => [...new Set(text.match(LINKS))];
 
@@ -37,21 +47,47 @@ export function rowsOf(content: string, name: string): readonly ListRow[] {
   const table = tables.find(hasColumnOfLinks) ?? (/\.[ct]sv$/i.test(name) ? cellsOf(text, '\t;,') : null);
   const records = table ?? text.split('\n').map((one, index) => ({ line: index + 1, cells: [one] }));
   const heading = table === null ? Infinity : headingOf(table);
+  const headings = table?.find(({ line }) => line === heading)?.cells ?? [];
   return records.flatMap(({ line, cells }): ListRow | [] => {
-    const words = cells.map((cell) =>
-      cell
-        .replaceAll(ADDRESSES, '')
-        .replaceAll(TIMES, '')
-        .trim()
-        .replace(/[:：]$/, ''),
-    );
-    const label = words
+    const label = cells
+      .map(wordsIn)
       .filter((cell) => WORD.test(cell) || cell.startsWith('>'))
       .join(', ')
       .replaceAll(/\s+/g, ' ');
     const kind = line > heading ? 'student' : 'text';
-    return WORD.test(cells.join()) ? { line, kind, label, links: linksIn(cells.join(' ')) } : [];
+    const links = linksIn(cells.join(' ')).map((link) => ({
+      link,
+      column: cells.findIndex((cell) => cell.includes(link)),
+    }));
+    const names = kind === 'student' ? namesInCells(cells, headings) : nameBeforeLink(cells.join(' '));
+    return WORD.test(cells.join()) ? { line, kind, label, names, links } : [];
   });
+}
+
+const wordsIn = (cell: string): string =>
+  cell
+    .replaceAll(ADDRESSES, '')
+    .replaceAll(TIMES, '')
+    .trim()
+    .replace(/[:：]$/, '');
+
+const isName = (words: string, heading: string): boolean =>
+  NAME_HEADING.test(heading) || !(NOT_A_NAME.test(heading || words) || SENTENCE.test(words));
+
+function namesInCells(cells: readonly string[], headings: readonly string[]): readonly string[] {
+  const names = cells.flatMap((cell, column) => {
+    const isOfName = linksIn(cell).length === 0 && isName(wordsIn(cell), headings[column] ?? '');
+    return isOfName && WORD.test(wordsIn(cell)) ? wordsIn(cell).replaceAll(/\s+/g, ' ') : [];
+  });
+  return names.length > 0 ? names : cells.filter((cell) => linksIn(cell).length > 0).flatMap(nameBeforeLink);
+}
+
+/** Such as `Ada Lovelace: LINK`, also in a numbered list, but not `My answer is LINK`. */
+function nameBeforeLink(text: string): readonly string[] {
+  const before = wordsIn(text.slice(0, Math.max(0, text.search(ADDRESSES))))
+    .replace(/^(?:[-*•]|\d+[.)、])\s*/, '')
+    .replace(/[^\p{L}\p{N}]+$/u, '');
+  return NAME.test(before) && !NOT_A_NAME.test(before) && !SENTENCE.test(before) ? [before] : [];
 }
 
 /** As in CSV, a cell in quotes may contain separators and line breaks. */

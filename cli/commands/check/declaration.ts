@@ -38,6 +38,7 @@ export const checkCommand = {
     noBuiltIn: flag('check only your files (default with a path)'),
     detail: flag('print a line for each built-in story'),
     until: programLimit,
+    homework: valued('NAME', '2', 'the homework that you have set (default: the commonest in each list)'),
     fuzz: valued(
       'N|TIME|all',
       '60s',

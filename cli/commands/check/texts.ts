@@ -1,5 +1,5 @@
 /** Texts that only `zablab check` prints. */
-import { count, grouped } from '../../../scenarios/text/format.ts';
+import { alternatives, count, grouped, list } from '../../../scenarios/text/format.ts';
 import { type FileKind, fileKindsInEnglish } from '../../../scenarios/text/mistakes/files.ts';
 import type { HandIn } from '../../../scenarios/story/link/handIn.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
@@ -62,6 +62,20 @@ export const english = {
   'check.otherLink': () => 'a link to a run, without an answer; ask for the "Link to hand in"',
   'check.copied': (p: { student: string; place: string }) =>
     `repeats the link of ${p.student} from ${p.place}`,
+  'check.otherStudent': (p: { student: string }) => `this link belongs to another student: ${p.student}`,
+  'check.otherHomework': (p: { homework: string; assigned: readonly string[] }) =>
+    `this link answers homework ${p.homework}, not homework ${alternatives(p.assigned, 'en')}`,
+  'check.exerciseInstead': (p: { homework: string }) =>
+    `this link is for an exercise, not for homework ${p.homework}`,
+  'check.whichHomework': (p: { assigned: readonly string[] }) =>
+    `equally many students answer homework ${list(p.assigned, 'en')}; name yours with --homework`,
+  'check.similarName': (p: { student: string }) =>
+    `cannot tell whether "${p.student}" in the link is this student`,
+  'check.sameName': (p: { student: string; places: readonly string[] }) =>
+    `cannot tell this student from ${list(p.places, 'en')}: each has typed "${p.student}", and got the same election`,
+  'check.unsure': (p: { why: string; isRight: boolean }) =>
+    `${p.why} (the answer in the link is ${p.isRight ? 'right' : 'wrong'})`,
+  'wrong.noHomework': () => '--homework needs a file with homework links',
   'check.exercise': (p: { title: string; unmet: readonly string[]; sameAs: string | null }) =>
     `"${p.title}": ${p.unmet.length === 0 ? 'solved' : `not met: ${p.unmet.join('; ')}`}${p.sameAs === null ? '' : ` (the same changes as ${p.sameAs})`}`,
   'check.otherStory': (p: { title: string }) =>

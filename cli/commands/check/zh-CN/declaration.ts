@@ -19,6 +19,7 @@ export const checkHelp: Help<typeof checkCommand> = {
     noBuiltIn: '只检查你的文件（给出路径时的默认行为）',
     detail: '逐一列出自带的故事',
     until: programLimit,
+    homework: '你布置的作业（默认为每份名单中最多的那一个）',
     ...faultOptions,
     accept: '修复这些缺陷后即消失的失败不计入；all 表示该版本的所有已知缺陷',
     fuzz: '用随机故障搜索：每个故事和程序各运行 N 次，或运行这么久。all：只在你的每个故事中逐一尝试每个单一故障',

@@ -47,6 +47,16 @@ export const chinese: Translation<typeof english> = {
   'skip.noLink': (p) => `“${p.label}”中没有答案链接`,
   'check.otherLink': () => '这是一次运行的链接，不含答案；请学生提交页面给出的作业链接',
   'check.copied': (p) => `与 ${p.place} 中 ${p.student} 的链接重复`,
+  'check.otherStudent': (p) => `这个链接属于另一位学生：${p.student}`,
+  'check.otherHomework': (p) => `这个链接回答的是作业 ${p.homework}，而不是作业 ${p.assigned.join(' 或 ')}`,
+  'check.exerciseInstead': (p) => `这是练习的链接，而不是作业 ${p.homework} 的`,
+  'check.whichHomework': (p) =>
+    `回答作业 ${p.assigned.join('、')} 的学生一样多；请用 --homework 指明你布置的作业`,
+  'check.similarName': (p) => `无法判断链接中的“${p.student}”是不是这位学生`,
+  'check.sameName': (p) =>
+    `无法区分这位学生与 ${p.places.join('、')}：他们都输入了“${p.student}”，得到的是同一道题`,
+  'check.unsure': (p) => `${p.why}（链接中的答案${p.isRight ? '正确' : '错误'}）`,
+  'wrong.noHomework': () => '--homework 需要一个含有作业链接的文件',
   'check.exercise': (p) =>
     `“${p.title}”：${p.unmet.length === 0 ? '已完成' : `未满足：${p.unmet.join('；')}`}${p.sameAs === null ? '' : `（改动与 ${p.sameAs} 相同）`}`,
   'check.otherStory': (p) => `“${p.title}”：这个链接不是本练习的故事`,

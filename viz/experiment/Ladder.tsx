@@ -6,7 +6,7 @@ import { electionLadder, type ElectionLadder } from './election.ts';
 import { Terms } from '../parts/Terms.tsx';
 import { isCut } from '../trace/networkState.ts';
 import { ServerName } from '../parts/ServerName.tsx';
-import { markingServers } from '../words/serverNames.ts';
+import { markingServers, withServers } from '../words/serverNames.ts';
 import './experiment.css';
 
 export function CurrentLadder({ lab }: { readonly lab: Lab }): JSX.Element | null {
@@ -58,24 +58,28 @@ interface Election {
 const litIn = ({ ladder, isOver }: Election): ElectionLadder['rungs'] =>
   ladder.rungs.filter(({ standing }) => standing === 'levels' || (isOver && standing === 'decides'));
 
-export function ladderText(lab: Lab, election: Election): string {
-  const {
-    ladder: { candidates, best, moved },
-    absent,
-    isOver,
-  } = election;
-  const own = markingServers(lab.words.value.rooms.settings);
-  const decides = markingServers(own.decides);
-  const sentences = [
-    ...litIn(election).flatMap(({ name, behind }) =>
-      name === 'round'
-        ? [true, false].flatMap((hasMoved) => {
-            const servers = behind.filter((id) => moved.includes(id) === hasMoved);
-            return servers.length === 0 ? [] : decides.round({ servers, hasMoved });
-          })
-        : decides[name]({ best, behind }),
+/** @returns A sentence for each rung on which candidates drop out, so that each loser is named. */
+export function reasonsOf(lab: Lab, { best, weightless, rungs }: ElectionLadder): readonly string[] {
+  const { settings, election } = lab.words.value.rooms;
+  const decides = markingServers(settings.decides);
+  return [
+    ...(weightless.length === 0 ? [] : [withServers(election.weightless, { servers: weightless })]),
+    ...rungs.flatMap(({ name, behind }) =>
+      name === 'round' || behind.length === 0 ? [] : decides[name]({ best, behind }),
     ),
-    ...(isOver ? [] : [own.bestSoFar({ best })]),
+  ];
+}
+
+export function ladderText(lab: Lab, { ladder, absent, isOver }: Election): string {
+  const { candidates, best, moved, rungs } = ladder;
+  const own = markingServers(lab.words.value.rooms.settings);
+  const inLowerRounds = rungs.find(({ name }) => name === 'round')?.behind ?? [];
+  const sentences = [
+    ...[true, false].flatMap((hasMoved) => {
+      const servers = inLowerRounds.filter((id) => moved.includes(id) === hasMoved);
+      return servers.length === 0 ? [] : withServers(own.decides.round, { servers, hasMoved });
+    }),
+    ...(isOver ? reasonsOf(lab, ladder) : [own.bestSoFar({ best })]),
     ...(isOver ? reasons : []).flatMap((why) => {
       const servers = absent.filter((one) => one.why === why).map(({ id }) => id);
       return servers.length === 0 ? [] : [own.absent({ servers, why })];

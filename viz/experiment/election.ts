@@ -16,6 +16,8 @@ export interface ElectionLadder {
   readonly best: ProcessId;
   /** Those that have moved to a later round since they began to look. */
   readonly moved: readonly ProcessId[];
+  /** Those that are out before the first rung, as their weight is 0. */
+  readonly weightless: readonly ProcessId[];
   readonly rungs: readonly Rung[];
 }
 
@@ -90,5 +92,6 @@ export function electionLadder(
     };
   });
   const moved = candidates.filter(({ hasMoved }) => hasMoved).map(({ id }) => id);
-  return { moved, candidates: candidates.map(({ id }) => id), best: best.id, rungs };
+  const weightless = candidates.filter((_, at) => dropsAt[at] === -1).map(({ id }) => id);
+  return { moved, weightless, candidates: candidates.map(({ id }) => id), best: best.id, rungs };
 }

@@ -1,5 +1,6 @@
 /** Homework: a case that is drawn from the student's name. It can be played only when it has been answered. */
 import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import { caseOf, studentKey, TAUGHT } from '../../scenarios/story/homework.ts';
 import { withDefault } from '../../scenarios/story/link/changesIn.ts';
 import { type HandIn, homeworkIn, homeworkParameters, rungs } from '../../scenarios/story/link/handIn.ts';
@@ -17,7 +18,17 @@ const keyOf = ({ homework, student }: HandIn): string =>
 export function Homework({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const own = lab.words.value.rooms.exercises.homework;
   const asked = lab.homework.value;
+  const mistyped = useRef('');
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (mistyped.current !== '') field.current?.focus();
+  }, [asked?.student]);
   if (asked === undefined) return null;
+  // The election is drawn from the name, so an answer under the old name does not carry over.
+  const rename = (): void => {
+    mistyped.current = asked.student;
+    lab.act.setHomework({ ...asked, student: '', answer: null });
+  };
   const submit = (event: SubmitEvent & { readonly currentTarget: HTMLFormElement }): void => {
     event.preventDefault();
     const typed = [...new FormData(event.currentTarget)] as [string, string][];
@@ -33,7 +44,16 @@ export function Homework({ lab }: { readonly lab: Lab }): JSX.Element | null {
       <h2>{own.title(asked)}</h2>
       {asked.student === '' ? (
         <label class="field">
-          {own.student} <input name="student" required pattern=".*\S.*" maxLength={60} autocomplete="name" />
+          {own.student}{' '}
+          <input
+            name="student"
+            required
+            pattern=".*\S.*"
+            maxLength={60}
+            autocomplete="name"
+            defaultValue={mistyped.current}
+            ref={field}
+          />
         </label>
       ) : (
         <Question lab={lab} asked={asked} />
@@ -43,7 +63,12 @@ export function Homework({ lab }: { readonly lab: Lab }): JSX.Element | null {
           <button type="submit" class="strong">
             {asked.student === '' ? own.draw : own.answer}
           </button>
-        ) : null}
+        ) : null}{' '}
+        {asked.student === '' ? null : (
+          <button type="button" onClick={rename}>
+            {own.rename}
+          </button>
+        )}
       </p>
       <p class="simulated">{simulatedText(TAUGHT, lab.language.value)}</p>
     </form>

@@ -2,6 +2,11 @@
 import { list } from '../../scenarios/text/format.ts';
 import type { Measure } from '../../scenarios/text/narration/words.ts';
 
+export interface Losers {
+  readonly leader: number;
+  readonly servers: readonly number[];
+}
+
 const wins = (leader: number | null): string =>
   leader === null ? 'there would be no leader' : `${leader} would lead`;
 
@@ -15,6 +20,14 @@ export const electionInEnglish = {
         ? ''
         : ` ${list(p.late, 'en')} ${p.late.length === 1 ? 'was' : 'were'} not running: a larger id that comes later does not count.`;
     return `${list(p.voters, 'en')} voted for ${p.leader}, and ${enough}. None of them has a newer history than ${p.leader}, and among equal histories the largest id wins.${late}`;
+  },
+  weightless: (p: { servers: readonly number[] }) =>
+    `${list(p.servers, 'en')} cannot be elected with weight 0`,
+  fates: {
+    removes: (p: Losers) =>
+      `${list(p.servers, 'en')} ${p.servers.length === 1 ? 'removes' : 'remove'} the entries that ${p.leader} lacks`,
+    receives: (p: Losers) => `${p.leader} sends ${list(p.servers, 'en')} the missing entries`,
+    keeps: (p: Losers) => `${list([...p.servers, p.leader], 'en')} already have the same log`,
   },
   firstCounted: 'First counted a quorum',
   decidedThen: 'Decided',

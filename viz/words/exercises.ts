@@ -9,11 +9,13 @@ export const exercisesInEnglish = {
   notYet: 'Not solved yet.',
   handIn: 'Link to hand in',
   handInFile: 'Save a file to hand in',
+  onlyHere: 'This link opens only on this computer. For other computers, save the file below.',
   homework: {
     title: (p: { homework: string; student: string }) =>
       `Homework ${p.homework}${p.student === '' ? '' : `: ${p.student}`}`,
-    student: 'Your name',
+    student: 'Your name, as in the class list',
     draw: 'Show my election',
+    rename: 'Correct my name',
     task: 'After a power failure, five servers have these values on their disks. You can answer once, and play the election afterwards.',
     whoLeads: 'Which server will lead?',
     whichRung: 'What decides between that server and the next best?',

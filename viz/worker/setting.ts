@@ -1,5 +1,6 @@
 /** What a story sets up: its servers before the run, and what its picture shows. */
 import { asServer } from '../../model/index.ts';
+import { transactionsOf } from '../../model/server/initialDisk.ts';
 import { startTimes } from '../../scenarios/run/expectations/startTimes.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
@@ -16,6 +17,7 @@ export function membersOf({ run }: ResolvedScenario): readonly Member[] {
     ...posedOf(own),
     start: starts.find(({ server }) => server === own.id)?.atUs ?? (isComplete ? 'never' : 'later'),
     round: (own.logicalClock ?? 0) + 1,
+    history: Object.values(transactionsOf(own.disk ?? {})).flat(),
   }));
 }
 

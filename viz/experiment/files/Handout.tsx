@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import type { Lab } from '../../state/lab.ts';
 import { Copying } from './Copying.tsx';
 import { isOneFile } from '../../state/oneFile.ts';
+import { isLocal, withLanguageOf } from './handedLinks.ts';
 import { pageFile } from './ownFiles.ts';
 import { fileName, save } from './saving.ts';
 
@@ -14,7 +15,8 @@ interface HandoutProps {
   readonly fileLabel: string;
 }
 
-export function Handout({ lab, link, name, linkLabel, fileLabel }: HandoutProps): JSX.Element {
+export function Handout({ lab, link: bare, name, linkLabel, fileLabel }: HandoutProps): JSX.Element {
+  const link = withLanguageOf(lab.link.value, bare);
   const saveFile = async (): Promise<void> => {
     const file = await pageFile(link);
     if (file === null) lab.notice.value = lab.words.value.notLoaded;
@@ -22,7 +24,11 @@ export function Handout({ lab, link, name, linkLabel, fileLabel }: HandoutProps)
   };
   return (
     <>
-      {isOneFile() ? null : <Copying lab={lab} label={linkLabel} text={link} />}
+      {isOneFile() ? null : (
+        <Copying lab={lab} label={linkLabel} text={link}>
+          {isLocal(link) ? <p class="quiet">{lab.words.value.rooms.exercises.onlyHere}</p> : null}
+        </Copying>
+      )}
       <p>
         <button type="button" onClick={() => void saveFile()}>
           {fileLabel}

@@ -11,6 +11,12 @@ export const electionInChinese: typeof electionInEnglish = {
       late.length === 0 ? '' : `${list(late, 'zh-CN')} 当时没有运行：后来才到的更大编号不起作用。`;
     return `${list(voters, 'zh-CN')} 投给了 ${leader}，${enough}。他们之中没有谁的历史比 ${leader} 更新；历史相同时，编号最大者当选。${absent}`;
   },
+  weightless: ({ servers }) => `${list(servers, 'zh-CN')} 的权重为 0，不能当选`,
+  fates: {
+    removes: ({ leader, servers }) => `${list(servers, 'zh-CN')} 删除 ${leader} 没有的条目`,
+    receives: ({ leader, servers }) => `${leader} 把缺少的条目发给 ${list(servers, 'zh-CN')}`,
+    keeps: ({ leader, servers }) => `${list([...servers, leader], 'zh-CN')} 的日志本来就相同`,
+  },
   firstCounted: '它首次数出法定人数',
   decidedThen: '随后决定',
   comparisons: '他们各自最后一次分出高下的比较',

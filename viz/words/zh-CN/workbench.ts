@@ -53,8 +53,8 @@ export const settingsInChinese: typeof settingsInEnglish = {
   bestSoFar: ({ best }) => `目前 ${best} 的选票最优，但按半数机制，领导者需要全体投票者中过半数的选票`,
   decides: {
     round: (p) => `${names(p.servers)} ${p.hasMoved ? '进入了更高的轮次' : '没有进入最高的一轮'}`,
-    peerEpoch: ({ best }) => `${best} 的纪元最新，所以不再比较 zxid 和编号`,
-    zxid: ({ best, behind }) => `${best} 的 zxid 比 ${names(behind)} 的新，所以不再比较编号`,
+    peerEpoch: ({ best, behind }) => `${best} 凭纪元胜过 ${names(behind)}，不看 zxid`,
+    zxid: ({ best, behind }) => `${best} 凭 zxid 胜过 ${names(behind)}，不看编号`,
     sid: ({ best, behind }) => `${names([...behind, best])} 的纪元和 zxid 相同，所以编号最大者当选`,
   },
   out: '出局',

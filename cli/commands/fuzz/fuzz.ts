@@ -29,28 +29,17 @@ import {
   willReport,
 } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
-import type { About, FailureRecord, Judged, Note } from '../../output/report/record.ts';
+import type { About, Judged, Note, Replays } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
-import {
-  acceptLines,
-  endLines,
-  failureLines,
-  headlineLines,
-  isRepeat,
-  type Layout,
-  layoutOf,
-  missedLines,
-  repeatLines,
-  whyLines,
-} from '../../output/report/text.ts';
-import { headlinesOf } from '../../output/report/inquiry.ts';
+import { acceptLines, failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
+import { ReportPrinter } from '../../search/reportPrinter.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
-import { table } from '../../terminal/table.ts';
+import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type WorkerPool, startPool } from '../../search/pool.ts';
-import { commandOnFile, oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
@@ -69,7 +58,6 @@ import { harmWordsIn } from '../../../search/damage/inquiry.ts';
 import { guidedMessage } from '../../search/guidedTexts.ts';
 import { listenForInterrupt } from '../../terminal/io.ts';
 import { withEnsemble } from '../../../scenarios/story/parts.ts';
-import { beginsFault } from '../../../search/faultLimits.ts';
 import { standInWarnings } from '../../../scenarios/story/resolve/standIns.ts';
 import { worstLines } from '../../search/worstFaults.ts';
 
@@ -176,15 +164,10 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     ...(results && { chunkRuns: CHUNK_RUNS, store: results }),
     savesThreads: setting.savesThreads && queue === null,
   };
-  const reported: FailureRecord[] = [];
-  /** The end of a report, which waits for its answers. */
-  let waiting: FailureRecord | null = null;
+  const printer = new ReportPrinter(about, layout, context);
   /** What the runs have shown. It waits for a failure or a missing verdict, so that the first line agrees with the exit code. */
   let evidence: readonly string[] = [];
-  const onAnswer: Surroundings['onAnswer'] = (row, command) => {
-    print(table([row], columns, paint));
-    if (command !== null) print([paint.cyan(`  ${oneLine(command)}`)]);
-  };
+  const isAnswered = (setting.find ?? setting.file) !== null;
   const around = {
     ...progressOf(setting, about, context),
     origin: originOf(setting, kept),
@@ -207,31 +190,17 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     },
     onReport(report: FailureReport) {
       results?.addFailure(report, context);
-      const { record, shrunk, drawn, group } = report;
-      reported.push(record);
-      const hasFaults = shrunk?.story.steps.slice(drawn.kept).some(beginsFault) === true;
-      if (isDetailed || !hasFaults || group.first.harm === undefined || !record.saved) {
-        if (!isRepeat(record, reported, layout)) print(failureLines(about, record, layout, context));
-        return;
-      }
-      // The answers take the place of the causes.
-      const commands = {
-        explain: commandOnFile('explain', record.saved),
-        view: record.commands?.view ?? null,
-      };
-      waiting = { ...record, commands, sentence: '', condition: null, link: null };
-      print([
-        ...headlineLines(headlinesOf(record, context), layout),
-        ...whyLines(about, waiting, layout, context),
-      ]);
+      const { toAccept: _, ...unaccepted } = report.record;
+      // Whoever looks for a bug or a harm wants to see it.
+      const record = (setting.bug ?? setting.find) === null ? report.record : unaccepted;
+      printer.add(record, isAnswered && (report.examined?.harms?.length ?? 0) > 0);
     },
-    ...((setting.find ?? setting.file) !== null && { onAnswer }),
+    ...(isAnswered && {
+      onAnswer: (replays: Replays | Block) => void ('blame' in replays && printer.onAnswer(replays)),
+    }),
   };
-  const done = await runSearch(subject, plan, around, context).finally(() => {
-    if (waiting !== null) print(endLines(waiting, layout, context));
-  });
+  const done = await runSearch(subject, plan, around, context).finally(() => printer.end());
   const { summary } = done;
-  print(repeatLines(reported, layout, context));
   const worst = summary.harmed === undefined ? [] : worstLines(summary, layout);
   if (worst.length > 0) print(['', ...worst]);
   const checked = searchRecord(about, { setting, warnings, positionOf }, done, context);

@@ -1,16 +1,13 @@
-/** Prints the answers about a harm, puts them into the record, and gives their searches threads and files. */
+/** Words the answers about a harm, puts them into the record, and gives their searches threads and files. */
 import { setImmediate } from 'node:timers/promises';
 import { answersTo } from '../../../search/answers/answers.ts';
 import type { OtherSearch, Searching } from '../../../search/answers/otherSearches.ts';
 import type { Found, SearchPlan } from '../../../search/driver.ts';
 import { changed } from '../../../scenarios/story/parts.ts';
 import { storyLines } from '../../../search/shrink/storyToPaste.ts';
-import type { Answers, InMs } from '../../output/report/record.ts';
-import { recordMessage } from '../../output/report/texts.ts';
+import type { Answers, InMs, Replays } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
-import type { Block } from '../../terminal/table.ts';
-import { padEnd, widthOf } from '../../terminal/width.ts';
 import { type Campaign, campaign } from '../campaign.ts';
 import { fileWord } from '../failureFolder.ts';
 import type { Origin } from '../failureReport.ts';
@@ -28,17 +25,15 @@ export interface Asking {
   readonly isInterrupted: () => boolean;
   /** Adds how each answer was found, and works out the windows. Without it, the record gets no answers. */
   readonly isExact: boolean;
-  /** Gets each row as soon as it is known. All labels have the same width. */
-  readonly onAnswer: (row: Block, command: string | null) => void;
+  /** Gets all that is known so far, after each answer. */
+  readonly onAnswer: (replays: Replays) => void;
 }
 
 export async function answersFor(found: Found, asking: Asking, context: Context): Promise<Answers> {
   const { isInterrupted, isExact, onAnswer } = asking;
   const all = answersTo(found, searchingOf(asking, context), isExact ? 'exact' : 'brief');
-  // The commands follow in a table of their own.
-  const width = widthOf(context.text(recordMessage('record.explain')));
   let answers: Answers = {};
-  let lastLabel = '';
+  let replays: Replays = { blame: [], faults: [], heals: [] };
   for await (const answer of isInterrupted() ? [] : all) {
     // A search that was interrupted has shown nothing.
     if (isInterrupted()) break;
@@ -46,9 +41,8 @@ export async function answersFor(found: Found, asking: Asking, context: Context)
     if (answer.about === 'harm') continue;
     const text = oneLine(context.text(answerMessage(answer, isExact)));
     const label = context.text(answersMessage('answers.label', answer));
-    const command = ('search' in answer && answer.search?.command) || null;
-    onAnswer([padEnd(label === lastLabel ? '' : label, width), [text]], command);
-    lastLabel = label;
+    replays = withAnswer(replays, answer, text);
+    onAnswer(replays);
     const whole =
       answer.about === 'window' ? text : context.text(answersMessage('answers.row', { label, text }));
     if (isExact) answers = { ...answers, ...fieldsOf(answer, whole, answers) };
@@ -58,6 +52,25 @@ export async function answersFor(found: Found, asking: Asking, context: Context)
     if (isInterrupted()) break;
   }
   return answers;
+}
+
+function withAnswer(replays: Replays, answer: Answered, text: string): Replays {
+  switch (answer.about) {
+    case 'faults':
+    case 'timing':
+    case 'window':
+      return { ...replays, faults: [...replays.faults, text] };
+    case 'healing':
+      return { ...replays, heals: [text] };
+    case 'procedure':
+    case 'beyond':
+      // A file without steps has no procedure to blame or to clear.
+      return 'isNone' in answer && answer.isNone ? replays : { ...replays, blame: [...replays.blame, text] };
+    case 'precaution': {
+      const command = answer.search?.command ?? null;
+      return { ...replays, precaution: { text, helps: answer.change !== null, command } };
+    }
+  }
 }
 
 function searchingOf({ plan, origin, events, pool, isInterrupted }: Asking, context: Context): Searching {

@@ -149,9 +149,9 @@ export const english = {
     const p = change && tried.at(-1);
     if (!isExact) {
       if (p)
-        return `${changeText(p)}: no such harm in this story${priceText(p)}. Other faults were not tried; to search further:`;
+        return `${changeText(p)}: no such harm in this story${priceText(p)}. Other faults were not tried.`;
       return tried[0]
-        ? `${changeText(tried[0])}: unknown, as this story cannot be played to its end with it. To search further:`
+        ? `${changeText(tried[0])}: unknown, as this story cannot be played to its end with it.`
         : 'none found';
     }
     const partly = tried.find(({ helpsWithoutFaults }) => helpsWithoutFaults);

@@ -128,8 +128,8 @@ export const chinese: Translation<typeof english> = {
   'answers.precaution': ({ change, tried, isExact }) => {
     const p = change && tried.at(-1);
     if (!isExact) {
-      if (p) return `${changeText(p)}：这个故事不再造成这种危害${priceText(p)}。没有尝试其他故障；继续搜索：`;
-      return tried[0] ? `${changeText(tried[0])}：未知，修改后这个故事无法运行到结束。继续搜索：` : '未找到';
+      if (p) return `${changeText(p)}：这个故事不再造成这种危害${priceText(p)}。没有尝试其他故障。`;
+      return tried[0] ? `${changeText(tried[0])}：未知，修改后这个故事无法运行到结束。` : '未找到';
     }
     const partly = tried.find(({ helpsWithoutFaults }) => helpsWithoutFaults);
     if (!p && partly)

@@ -1,4 +1,6 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { bugToKeep } from '../../search/damage/mistake.ts';
 import type { Shrunk } from '../../search/shrink/shrink.ts';
 import { probeNames } from '../../search/tally.ts';
 import { fuzzLoop } from '../../search/fuzzLoop.ts';
@@ -38,16 +40,21 @@ export async function runChunk(
 }
 
 /** @returns Null if the run does not fail in this way. */
-export const shrinkFailure = async (
-  { drawn, property, find, attemptsMax, stop, sharedProgress }: Omit<ShrinkTask, 'options'>,
+export async function shrinkFailure(
+  task: Omit<ShrinkTask, 'options'> & Partial<Pick<ShrinkTask, 'options'>>,
   subject: Pick<Subject, 'shrink'>,
-): Promise<Shrunk | null> =>
-  await subject.shrink(drawn, property, {
+): Promise<Shrunk | null> {
+  const { options, drawn, property, find, attemptsMax, stop, sharedProgress } = task;
+  // The user has seen a report on a plain story, and expects the same bug in the short one.
+  const bug = options === null ? bugToKeep(resolveScenario(drawn.story).run, property) : undefined;
+  return await subject.shrink(drawn, property, {
     attemptsMax,
     ...(find && { find }),
+    ...(bug !== undefined && { bug }),
     isOver: () => isStopped(stop),
     onProgress: (progress) => writeProgress(sharedProgress, progress),
   });
+}
 
 export function faultOf(index: number, error: unknown): WorkerError {
   if (!(error instanceof Error)) return { index, name: 'Error', message: String(error), stack: '' };

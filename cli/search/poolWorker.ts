@@ -17,4 +17,7 @@ export function runChunk(task: ChunkTask): Promise<ChunkResult> {
 }
 
 export const shrink = async ({ options, limits = {}, ...task }: ShrinkTask): Promise<Shrunk | null> =>
-  await shrinkFailure(task, options ? await subjectOf(options) : ofStories({ ...anyFaults, limits }));
+  await shrinkFailure(
+    { ...task, options },
+    options ? await subjectOf(options) : ofStories({ ...anyFaults, limits }),
+  );

@@ -264,7 +264,7 @@ const evidence = object({
 });
 const mistake = object(
   { known: orNull(object({ names: texts }, { fixedIn: orNull(text) })), switchedOn: texts },
-  { ofRelease: texts, alone: listOf(harm) },
+  { ofRelease: texts, alone: listOf(harm), alsoNeeded: texts },
 );
 const inEachInquiry = {
   harms: orNull(listOf(object({ text: inBothLanguages }))),

@@ -224,7 +224,7 @@ export const ofReplication = {
   'trunc-keeps-next': {
     title: 'TRUNC leaves one record',
     sentence:
-      'A follower that must truncate its log to the start of an epoch keeps the next transaction, which was never committed.',
+      'A follower that must truncate its log to a zxid that it has not logged keeps the next transaction, which was never committed.',
     isOpen: true,
     breaks: ['synchronisation', 'history consistency', 'integrity'],
   },

@@ -172,6 +172,9 @@ export function confirmed(
     const alone = others(bugs, all).flatMap((name) => (breaksAny(name, some) ? [[name]] : []));
     return own.length === 0 ? alone : [[...own, ...more], ...alone];
   });
+  // No list foresees all that a bug leads to. One that the story injects, and without which it stays sound, needs no known symptom.
+  const injected = all.filter((name) => run.ensemble.variants.includes(name));
+  if (injected.length > 0) tries.push(injected);
   const first = [...new Map(tries.map((one) => [one.toSorted().join(), one])).values()].find(staysAway);
   if (first === undefined) return null;
   // For example, one bug loses a transaction, and a second brings it back on one server only.

@@ -1,35 +1,56 @@
 /** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/decisions/0080-the-safety-argument.md). */
 import type { HarmFacts, HarmSeen, LostWrite, SplitBrain } from '../../scenarios/run/harm/harm.ts';
+import { withDefences } from './defences.ts';
 import type { Past } from './past.ts';
-import { inTree } from './places.ts';
+import { inTree, recordOnFirstDisks } from './places.ts';
 import { oneLeader, sharedBy, withoutSharedServer } from './quorums.ts';
 import { replayed, sameData } from './sameData.ts';
-import { type Argument, broken, held, leadingTo, stated } from './step.ts';
+import { type Argument, broken, falseStepsOf, held, leadingTo, stated } from './step.ts';
 import { committedStep, firstLeaderWithout, missingAt, missingInTerm } from './survival.ts';
 import { commitOf, isReconfig, type Term, termAt, termsOf } from './terms.ts';
 
+/** The first harm is explained in full. Each other harm gets only its false step, and where the wrong value came from. */
 const STATEMENTS_MAX = 8;
+const LATER_ORIGINS_MAX = 1;
 
-/** @param pastOf - The run up to a harm; null if that is too long. @returns That of the first harm to data in which a step is false. */
-export function argumentOf(pastOf: (harm: HarmSeen) => Past | null, harms: readonly HarmSeen[]): Argument {
-  for (const harm of harms.filter(({ name }) => name !== 'outage')) {
-    const past = pastOf(harm);
-    const argument = past === null ? [] : argumentFor(past, harm);
-    if (argument.length > 0) return argument;
+/** @param pastOf - The run up to a harm; null if that is too long. @returns For each harm to data, its false steps. */
+export const argumentOf = (pastOf: (harm: HarmSeen) => Past | null, harms: readonly HarmSeen[]): Argument =>
+  joined(
+    harms.map((harm) => {
+      const past = harm.name === 'outage' ? null : pastOf(harm);
+      return past === null ? [] : argumentFor(past, harm);
+    }),
+  );
+
+/** @param parts - One for each harm. A rule that one server has broken is told once, even if several harms follow. */
+export function joined(parts: readonly Argument[]): Argument {
+  const [first = [], ...others] = parts.filter(({ length }) => length > 0);
+  const steps = [...first];
+  for (const step of others.flat()) {
+    const isTold = steps.some(({ fails, servers }) => fails === step.fails && servers[0] === step.servers[0]);
+    if (step.fails !== null && !isTold)
+      steps.push({ ...step, origins: step.origins.slice(0, LATER_ORIGINS_MAX) });
   }
-  return [];
+  return steps;
 }
 
 /** @param past - It ends with the event of the harm. */
 function argumentFor(past: Past, harm: HarmFacts): Argument {
   const terms = termsOf(past);
   const own = ofHarm(past, terms, harm, past.rows.length - 1);
-  const step = own.at(-1)?.fails;
+  const [step] = falseStepsOf(own);
   const isOfQuorums = step === 'quorum' || step === 'once' || step === 'promise';
   const earlier =
     step === 'overlap' ? ofLostReconfig(past, terms) : isOfQuorums ? undefined : ofLowZxid(past);
-  const steps = earlier ?? own;
-  return steps.map((step) => ({ ...step, origins: step.origins.slice(0, STATEMENTS_MAX - steps.length) }));
+  return shortened(withDefences(past, earlier ?? own));
+}
+
+/** The steps that hold between two false steps go first, and then the last origins. */
+function shortened(argument: Argument): Argument {
+  const firstFalse = argument.findIndex(({ fails }) => fails !== null);
+  const steps = argument.filter(({ fails }, at) => fails !== null || at < firstFalse);
+  const originsMax = Math.floor((STATEMENTS_MAX - steps.length) / falseStepsOf(steps).length);
+  return steps.map((step) => ({ ...step, origins: step.origins.slice(0, Math.max(0, originsMax)) }));
 }
 
 function ofHarm(past: Past, terms: readonly Term[], harm: HarmFacts, row: number): Argument {
@@ -57,10 +78,11 @@ function ofLostWrite(past: Past, terms: readonly Term[], harm: LostWrite, row: n
   const proposed = past
     .all('proposed')
     .findLast(({ t, data }) => data.record.zxid === write.zxid && t <= answeredUs);
-  const record = (applied ?? proposed)?.data.record;
+  const record = harm.isBeforeRun ? recordOnFirstDisks(past, write.zxid) : (applied ?? proposed)?.data.record;
   if (record === undefined) return [];
   const commit = commitOf(past, terms, record);
   if (commit === undefined) {
+    if (harm.isBeforeRun) return [];
     return broken(
       'commit',
       [through],
@@ -69,12 +91,13 @@ function ofLostWrite(past: Past, terms: readonly Term[], harm: LostWrite, row: n
   }
   const frame = past.after(leader.server, row);
   // A write that the leader has applied has no effect if an earlier transaction is missing, such as the creation of its znode.
-  const missing = inTree(frame, record)
-    ? past
-        .after(commit.server, commit.row.i)
-        .memory?.tree.history.toArray(0)
-        .find((one) => !inTree(frame, one))
-    : record;
+  const missing =
+    inTree(frame, record) && !commit.isBeforeRun
+      ? past
+          .after(commit.server, commit.row.i)
+          .memory?.tree.history.toArray(0)
+          .find((one) => !inTree(frame, one))
+      : record;
   const ofMissing = missing && commitOf(past, terms, missing);
   return missing && ofMissing
     ? missingAt(
@@ -85,7 +108,7 @@ function ofLostWrite(past: Past, terms: readonly Term[], harm: LostWrite, row: n
       )
     : leadingTo(
         [committedStep({ past, terms, record, commit })],
-        replayed(past, leader.server, write.path, row),
+        replayed(past, leader.server, { path: write.path, keys: ['exists', 'data'] }, row),
       );
 }
 
@@ -144,5 +167,5 @@ function ofLostReconfig(past: Past, terms: readonly Term[]): Argument | undefine
       const later = commit && firstLeaderWithout({ past, terms, record, commit });
       return later ? missingInTerm({ past, terms, record, commit }, later) : [];
     })
-    .find((steps) => steps.length > 0 && steps.at(-1)?.fails !== 'overlap');
+    .find((steps) => steps.length > 0 && falseStepsOf(steps)[0] !== 'overlap');
 }

@@ -142,8 +142,8 @@ export function lost(sought: Sought, server: ProcessId, row: number, counted?: D
   const isUnwritten = !past
     .until(server, frame.from)
     .some((one) => inFiles(one, record) || inLog(one, record));
-  const fact = stated('lost', { server, record, origin, isEarlier, isUnwritten, staleAck }, origin);
-  const atLast = isEarlier && stated('thenLost', { server, record, origin: end }, end);
+  const fact = stated('lost', { server, record, origin, isEarlier, isUnwritten, staleAck }, origin, staleAck);
+  const atLast = isEarlier && stated('leftMemory', { server, record, origin: end }, end);
   if (origin.deed.kind === 'diskFault') return broken('disk', [server], fact, atLast);
   const sync = isOfSync(origin) ? syncBefore(past, server, origin.row.i) : undefined;
   if (sync !== undefined) {

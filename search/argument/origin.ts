@@ -55,10 +55,12 @@ const losesData = (fault: DiskFault): boolean => isSetBack(fault) || fault.kind 
 
 function isTelling({ kind, data }: TraceRow): boolean {
   if (kind === 'diskFault') return losesData(data as DiskFault);
-  if (kind !== 'deliver') return TELLING.some((one) => one === kind);
-  const message = data as ZabMessage;
-  return !['handshake', 'ping', 'notification'].includes(message.type) && !isOfClient(message);
+  return kind === 'deliver' ? isPacket(data as ZabMessage) : TELLING.some((one) => one === kind);
 }
+
+/** Whether a message takes a leader and its learner a step further. */
+export const isPacket = (message: ZabMessage): boolean =>
+  !['handshake', 'ping', 'notification'].includes(message.type) && !isOfClient(message);
 
 const rankOf = ({ kind }: TraceRow): number => TELLING.findIndex((one) => one === kind);
 

@@ -1,6 +1,6 @@
 /**
- * All that an argument may read of a run: its trace, and what each server held after each event. No type here has the configuration of a
- * server, its release or its bugs, so an argument cannot depend on them.
+ * All that an argument may read of a run: its trace, and what each server held after each event. No type here has the bugs of a
+ * server, and only a few of its settings, so an argument cannot depend on the bugs.
  */
 import {
   asServer,
@@ -12,7 +12,7 @@ import {
   type ZabStored,
   type Zxid,
 } from '../../model/index.ts';
-import { pendingOf } from '../../model/server/roles/reconfigState.ts';
+import { pendingAt } from '../../model/properties/reference/quorums.ts';
 import { readRows } from '../../scenarios/run/routines.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { groupBy } from '../../sim/data/groupBy.ts';
@@ -49,6 +49,8 @@ interface Memory {
   readonly acceptedEpoch: number;
   readonly voters: Voters;
   readonly forceSync: boolean;
+  /** The signs of lost data that its release and its settings make it look for. */
+  readonly checksAtStart: Readonly<Record<'emptyDatabase' | 'missingSnapshot' | 'epochs', boolean>>;
 }
 
 /** One server after the event with the rows `from` to `to`, without the latter. It stays so until its next frame. */
@@ -173,9 +175,9 @@ export function recordPast(
 
 /** @returns `last` if nothing has changed. */
 function memoryOf(server: Readonly<Server>, last: Memory | null): Memory {
-  const { database, log, currentEpoch, acceptedEpoch, config } = server;
+  const { database, log, currentEpoch, acceptedEpoch, config, release } = server;
   const { quorum: active, version } = config.membership;
-  const voters = { active, version, pending: pendingOf(server), isStandalone: config.isStandalone };
+  const voters = { active, version, pending: pendingAt(server), isStandalone: config.isStandalone };
   const now = {
     tree: database.tree,
     zxid: database.lastProcessedZxid,
@@ -184,6 +186,11 @@ function memoryOf(server: Readonly<Server>, last: Memory | null): Memory {
     acceptedEpoch,
     voters: sameOr(last?.voters, voters),
     forceSync: config.forceSync,
+    checksAtStart: sameOr(last?.checksAtStart, {
+      emptyDatabase: release.untrustedVotesIgnored && !config.dbAutocreate,
+      missingSnapshot: release.startsWithSnapshot && !(release.knowsTrustEmpty && config.snapshotTrustEmpty),
+      epochs: !config.isStandalone,
+    }),
   };
   return sameOr(last, now);
 }

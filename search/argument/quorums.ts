@@ -1,9 +1,18 @@
 /** Two decisions cannot contradict each other, because their quorums share a server that remembers the first. */
-import { containsQuorum } from '../../model/index.ts';
+import { isQuorum } from '../../model/properties/reference/quorums.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { originOf } from './origin.ts';
 import type { Frame, Past, Voters } from './past.ts';
-import { type Argument, broken, held, leadingTo, type Statement, type Step, stated } from './step.ts';
+import {
+  type Argument,
+  broken,
+  falseStepsOf,
+  held,
+  leadingTo,
+  type Statement,
+  type Step,
+  stated,
+} from './step.ts';
 import type { Decision, Term } from './terms.ts';
 
 export const sharedBy = (one: Decision, other: Decision): readonly ProcessId[] =>
@@ -21,7 +30,7 @@ const pendingIn = ({ active, pending }: Voters): Voters['active'] | null =>
 /** @returns The decision, with the list of voters of which it has no quorum; nothing if it is sound. */
 function shortOf(side: Decision) {
   const { voters, counted } = side;
-  const quorum = [voters.active, pendingIn(voters)].find((one) => one && !containsQuorum(one, counted));
+  const quorum = [voters.active, pendingIn(voters)].find((one) => one && !isQuorum(one, counted));
   return quorum && !voters.isStandalone ? [{ ...side, quorum, isPending: quorum !== voters.active }] : [];
 }
 
@@ -38,12 +47,17 @@ export function withoutSharedServer(
   const [first, second] = short;
   if (first !== undefined) {
     const sound = before.filter(({ rows }) => !short.some(({ row }) => rows.includes(row.i)));
-    const { server, silent = [] } = first;
+    const { server, row, subject, isOfHistory = false, silent = [] } = first;
     const step = broken(
       'quorum',
       short.map((one) => one.server),
       stated('tooFew', first, first),
-      silent.length > 0 && stated('countedSilent', { server, silent }),
+      silent.length > 0 &&
+        stated(
+          'countedSilent',
+          { server, silent, row, zxid: 'zxid' in subject && !isOfHistory ? subject.zxid : null },
+          row,
+        ),
       second && stated('likewise', { fact: stated('tooFew', second).text }, second),
     );
     return [...sound, ...step];
@@ -52,13 +66,14 @@ export function withoutSharedServer(
   const [alone] = sides.filter(({ voters }) => voters.isStandalone);
   if (alone === undefined && keyOf(one.voters.active) === keyOf(other.voters.active)) return [];
   const early = alone ? [] : sides.flatMap((side) => activatedEarly(past, side));
-  if (early.length > 0) return [...before, ...early.slice(0, 1)];
   const fact = alone ? stated('alone', alone) : stated('otherVoters', { one, other });
   // The server with the older list has missed something.
   const inOrder = sides.toSorted((a, b) => a.voters.version - b.voters.version);
-  const origins = (alone ? [alone] : inOrder).map((side) => originOfVoters(past, side));
+  const unexplained = inOrder.filter((side) => activatedEarly(past, side).length === 0);
+  const origins = (alone ? [alone] : unexplained).map((side) => originOfVoters(past, side));
   const servers = [alone ?? [], inOrder].flat().map(({ server }) => server);
-  return leadingTo(before, broken('overlap', servers, fact, ...origins));
+  // A list that came too early explains one side. The other may have forgotten that list, which is a second mistake.
+  return [...before, ...early.slice(0, 1), ...broken('overlap', servers, fact, ...origins)];
 }
 
 /** A list of voters is committed by its reconfig, or by a new leader that has counted a quorum of both lists. */
@@ -104,7 +119,13 @@ export function oneLeader(past: Past, one: Term, other: Term): Argument {
   const before = [began(first), began(second, inBothQuorums(first, second))];
   if (shared.length === 0) return withoutSharedServer(past, [first, second], before);
   const twice = shared.map((server) => promisedTwice(past, server, [first, second]));
-  return leadingTo(before, twice.find(({ length }) => length > 0) ?? []);
+  return leadingTo(before, mostTelling(twice));
+}
+
+/** One server that follows the rules is enough for safety. So if one has lost its disk, and another has broken a rule, the latter is to blame. */
+export function mostTelling(ends: readonly Argument[]): Argument {
+  const known = ends.filter(({ length }) => length > 0);
+  return known.find((end) => !falseStepsOf(end).includes('disk')) ?? known[0] ?? [];
 }
 
 /** @returns The row in which a server has promised the epoch of a term. A leader promises as it proposes. */

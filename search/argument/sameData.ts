@@ -1,8 +1,6 @@
 /** Servers at one zxid have the same data, because they have the same transactions, and those give the same tree. */
-import { epochOf, type LogRecord, type Tree, znodesOf } from '../../model/index.ts';
+import { epochOf, type LogRecord } from '../../model/index.ts';
 import { isSameRecord } from '../../model/properties/chain.ts';
-import { emptyTree, isSameHash, withTransaction } from '../../model/server/database/tree.ts';
-import { statOf } from '../../model/znodes/tree/znode.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { receiptOf, sameZxid, type Sought, syncBefore } from './lacking.ts';
 import { originOf } from './origin.ts';
@@ -11,6 +9,7 @@ import { has, inFiles, inLog, inTree } from './places.ts';
 import { type Argument, broken, held, leadingTo, stated } from './step.ts';
 import { missingAt } from './survival.ts';
 import { commitOf, type Term, termAt } from './terms.ts';
+import { factsAlong, factsIn } from './znodeFacts.ts';
 
 /** Follows the first transaction that only one of the two has. */
 export function sameData(
@@ -28,7 +27,10 @@ export function sameData(
   const isOfFirst = (first?.zxid ?? Number.POSITIVE_INFINITY) <= (second?.zxid ?? Number.POSITIVE_INFINITY);
   const [record, rival] = isOfFirst ? [first, second] : [second, first];
   if (record === undefined) {
-    const wrong = servers.map((id) => replayed(past, id, path, row)).filter(({ length }) => length > 0);
+    const keys = decidableKeys(past, servers, path, row);
+    const wrong = servers
+      .map((id) => replayed(past, id, { path, keys }, row))
+      .filter(({ length }) => length > 0);
     const same = held(servers, stated('sameHistory', { servers }));
     return leadingTo([same], wrong.length === 1 ? wrong.flat() : []);
   }
@@ -44,7 +46,10 @@ export function sameData(
   if (commit === undefined) return leftOver(sought, owner, row, appliedEarly(sought, owner, row));
   // A leader commits its whole history, and with it what an earlier synchronisation should have removed.
   const earlier = commit.isOfHistory ? leftOver(sought, commit.server, commit.row.i, []) : [];
-  return earlier.length > 0 ? earlier : missingAt({ ...sought, commit }, lacker, row);
+  if (earlier.length > 0) return earlier;
+  // If a later leader has lost the transaction, that alone leaves all servers the same. They differ because one has kept it.
+  const kept = leftOver(sought, owner, row, []).filter(({ fails }) => fails !== null);
+  return [...kept, ...missingAt({ ...sought, commit }, lacker, row)];
 }
 
 const treeChange = ({ past, record }: Sought, server: ProcessId, row: number) =>
@@ -119,21 +124,31 @@ function leftOver(sought: Sought, server: ProcessId, row: number, otherwise: Arg
   ];
 }
 
-function viewOf(tree: Tree, path: string): string {
-  const znode = znodesOf(tree).nodes.get(path);
-  return JSON.stringify(znode ? [znode.data, znode.children.keys().toSorted(), statOf(znode)] : null);
+/** @returns The facts in which two servers with one history differ, and in which one of them is right. */
+function decidableKeys(past: Past, servers: readonly ProcessId[], path: string, row: number) {
+  const trees = servers.flatMap((id) => past.after(id, row).memory?.tree ?? []);
+  const right = factsAlong(trees[0]?.history ?? [], path).at(-1) ?? {};
+  const [first = {}, second = {}] = trees.map((tree) => factsIn(tree, path));
+  const keys = first['exists'] === second['exists'] ? Object.keys({ ...first, ...second }) : ['exists'];
+  return keys.filter((key) => (first[key] === right[key]) !== (second[key] === right[key]));
 }
 
-/** Compares a znode of a server with what its own history gives, if each transaction is applied once and in order. */
-export function replayed(past: Past, server: ProcessId, path: string, row: number): Argument {
-  const trees = [emptyTree()];
-  for (const record of past.after(server, row).memory?.tree.history ?? [])
-    trees.push(withTransaction(trees.at(-1) as Tree, record));
+/** Compares some facts of a znode on a server with what its own history gives, if each transaction is applied once and in order. */
+export function replayed(
+  past: Past,
+  server: ProcessId,
+  { path, keys }: { readonly path: string; readonly keys: readonly string[] },
+  row: number,
+): Argument {
+  const history = past.after(server, row).memory?.tree.history.toArray(0) ?? [];
+  const rightFacts = factsAlong(history, path);
   const isWrong = ({ memory }: Frame): boolean | undefined => {
-    const clean = memory && trees[memory.tree.history.length];
     if (!memory) return undefined;
-    const isComparable = clean && isSameHash(clean.historyHash, memory.tree.historyHash);
-    return isComparable ? viewOf(clean, path) !== viewOf(memory.tree, path) : false;
+    const { length } = memory.tree.history;
+    const [last, expected, right] = [memory.tree.history.last(), history[length - 1], rightFacts[length]];
+    if (!right || (last && expected && !isSameRecord(last, expected))) return false;
+    const found = factsIn(memory.tree, path);
+    return keys.some((key) => found[key] !== right[key]);
   };
   if (!isWrong(past.after(server, row))) return [];
   const origin = originOf(past, past.changeOf(server, row, isWrong));

@@ -3,7 +3,7 @@ import type { Protected, SafetyStep } from '../../model/safetySteps.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { sayInEach } from '../../scenarios/text/translated.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { english } from './words.ts';
+import { english, type Rule } from './words.ts';
 import { chinese } from './zh-CN/words.ts';
 import type { Decision } from './terms.ts';
 
@@ -22,6 +22,8 @@ export interface Step extends Statement {
   readonly servers: readonly ProcessId[];
   /** Of a false step: where its values came from. */
   readonly origins: readonly Statement[];
+  /** Of a false step: its text without the rule. */
+  readonly fact?: Required<LocalText>;
   /** Of the false step of a violation: what can follow from it. */
   readonly stake?: Required<LocalText>;
 }
@@ -60,11 +62,21 @@ export const broken = (
   servers: readonly ProcessId[],
   fact: Statement,
   ...origins: readonly (Statement | undefined | false)[]
+): Argument => brokenRule(name, name, servers, fact, ...origins);
+
+/** @param rule - The step in its own words, or a narrower rule that protects it. */
+export const brokenRule = (
+  fails: Protected,
+  rule: Rule,
+  servers: readonly ProcessId[],
+  fact: Statement,
+  ...origins: readonly (Statement | undefined | false)[]
 ): Argument => [
   {
     ...held(servers, fact),
-    fails: name,
-    text: say('but', { name, fact: fact.text }),
+    fails,
+    fact: fact.text,
+    text: say('but', { name: rule, fact: fact.text }),
     origins: origins.filter((one) => typeof one === 'object'),
   },
 ];

@@ -9,12 +9,22 @@ import {
   began,
   forgottenPromise,
   inBothQuorums,
+  mostTelling,
   oneLeader,
   promiseTo,
   sharedBy,
   withoutSharedServer,
 } from './quorums.ts';
-import { type Argument, broken, held, leadingTo, type Statement, type Step, stated } from './step.ts';
+import {
+  type Argument,
+  broken,
+  falseStepsOf,
+  held,
+  leadingTo,
+  type Statement,
+  type Step,
+  stated,
+} from './step.ts';
 import { ackBefore, type Commit, type Decision, type Term, termAt } from './terms.ts';
 
 /** A transaction, and how it was committed. */
@@ -26,7 +36,10 @@ export interface Committed {
 }
 
 export const committedStep = ({ record, commit }: Committed): Step =>
-  held([commit.server, ...commit.counted], stated('committed', { record, commit }, commit));
+  held(
+    [commit.server, ...commit.counted],
+    stated('committed', { record, commit }, commit.isBeforeRun ? undefined : commit),
+  );
 
 /** @param server - It lacks the transaction after `row`. @param term - Its own, if it lacks the transaction as a leader. */
 export function missingAt(committed: Committed, server: ProcessId, row: number, term?: Term): Argument {
@@ -54,7 +67,8 @@ export function firstLeaderWithout(
 
 export function missingInTerm(committed: Committed, later: Term): Argument {
   const { past, record, commit } = committed;
-  if (later.epoch === commit.term.epoch && later.starts !== null) return oneLeader(past, commit.term, later);
+  if (later.epoch === commit.term.epoch && later.starts !== null && !commit.isBeforeRun)
+    return oneLeader(past, commit.term, later);
   const handed = handedOn(committed, later);
   const holders = handed ?? commit;
   const shared = sharedBy(holders, later);
@@ -63,11 +77,22 @@ export function missingInTerm(committed: Committed, later: Term): Argument {
     ...(handed ? [held(handed.counted, stated('handedOn', { record, ...handed }, handed))] : []),
     began(later, inBothQuorums(holders, later)),
   ];
+  if (shared.length === 0 && commit.isBeforeRun && commit.term.epoch === 0)
+    return [
+      ...before,
+      ...broken('overlap', [later.server, commit.server], stated('wroteAlone', { record, commit })),
+    ];
   if (shared.length === 0) return withoutSharedServer(past, [holders, later], before);
   // Each shared server is enough to keep the transaction. The leader itself has the shortest argument.
-  const witnesses = shared.includes(later.server) ? [later.server] : shared;
-  const ends = witnesses.map((server) => carried(committed, server, holders, later));
-  return leadingTo(before, ends.find(({ length }) => length > 0) ?? []);
+  const witnesses = shared.toSorted((a, b) => Number(b === later.server) - Number(a === later.server));
+  const end = mostTelling(witnesses.map((server) => carried(committed, server, holders, later)));
+  if (!falseStepsOf(end).includes('disk')) return leadingTo(before, end);
+  // A server that got the transaction after its commit keeps it safe, too.
+  const outvoted = later.counted
+    .filter((server) => !shared.includes(server))
+    .map((server) => keptUntilPromise(committed, server, later))
+    .filter((steps) => falseStepsOf(steps).includes('newest'));
+  return leadingTo(before, outvoted[0] ?? end);
 }
 
 /** A reconfig after the commit passes the transaction on: a quorum of the new voters has acknowledged the reconfig, and so all before it. */
@@ -119,9 +144,16 @@ function carried(committed: Committed, server: ProcessId, holders: Decision, lat
     const stored = hasDiskLied ? [] : [held([server], stated('stored', { server, record }))];
     return leadingTo(stored, lost(committed, server, lastRow, holders));
   }
-  const kept = held([server], stated('stillHad', { server, record, epoch, promise }, promise));
-  const report = past.all('ackEpochSent').find(({ i }) => i === promise.i);
-  return report === undefined ? [] : leadingTo([kept], elected(committed, report, later));
+  return keptUntilPromise(committed, server, later);
+}
+
+function keptUntilPromise(committed: Committed, server: ProcessId, later: Term): Argument {
+  const { past, record } = committed;
+  const promise = promiseTo(past, server, later);
+  const report = past.all('ackEpochSent').find(({ i }) => i === promise?.i);
+  if (report === undefined || !has(past.after(server, report.i), record)) return [];
+  const kept = stated('stillHad', { server, record, epoch: later.epoch, promise: report }, report);
+  return leadingTo([held([server], kept)], elected(committed, report, later));
 }
 
 /** A leader's history is what it has applied. It must not leave the end of its log out. */

@@ -1,9 +1,10 @@
 /** The decisions of leaders that need a quorum: to begin an epoch, and to commit. */
-import type { LogRecord } from '../../model/index.ts';
+import { epochOf, type LogRecord } from '../../model/index.ts';
 import { isSameRecord } from '../../model/properties/chain.ts';
+import { isQuorum } from '../../model/properties/reference/quorums.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { Past, Row, Voters } from './past.ts';
-import { inTree } from './places.ts';
+import { inFiles, inTree } from './places.ts';
 
 export interface Decision {
   readonly server: ProcessId;
@@ -31,6 +32,8 @@ export interface Term extends Decision {
 
 export interface Commit extends Decision {
   readonly term: Term;
+  /** The story has put it on the disks of the servers that are counted. No leader of the run has decided, and `term` has only an epoch. */
+  readonly isBeforeRun?: true;
 }
 
 /** @returns In the order of their rows. A leader that no quorum has accepted has none. */
@@ -74,8 +77,26 @@ function termFrom(past: Past, starts: Row<'leaderStarts'>): Term | null {
 export const termAt = (terms: readonly Term[], server: ProcessId, row: number): Term | undefined =>
   terms.findLast((term) => term.server === server && (term.starts ?? term.row).i <= row);
 
+/** What a quorum has on its disks as the run begins is committed. So is what a standalone server has written, in epoch 0. */
+function commitBeforeRun(past: Past, record: LogRecord): Commit | undefined {
+  const [row, start] = [past.rows[0], past.all('diskLoaded')[0]];
+  const voters = start && past.after(start.node, start.i).memory?.voters;
+  if (row === undefined || voters === undefined) return undefined;
+  const counted = voters.active.voters.filter(
+    (id) => past.servers.includes(id) && inFiles(past.after(id, -1), record),
+  );
+  const [server] = counted;
+  const epoch = epochOf(record.zxid);
+  if (server === undefined || (epoch > 0 && !isQuorum(voters.active, counted))) return undefined;
+  const decision = { server, row, counted, voters: { ...voters, pending: null }, subject: record };
+  return { ...decision, term: { ...decision, epoch, starts: null, historyRow: row.i }, isBeforeRun: true };
+}
+
 /** @returns The first commit of a transaction; undefined if there is none. */
-export function commitOf(past: Past, terms: readonly Term[], record: LogRecord): Commit | undefined {
+export const commitOf = (past: Past, terms: readonly Term[], record: LogRecord): Commit | undefined =>
+  commitBeforeRun(past, record) ?? commitInRun(past, terms, record);
+
+function commitInRun(past: Past, terms: readonly Term[], record: LogRecord): Commit | undefined {
   const isOwn = ({ data }: Row<'committed' | 'applied'>): boolean => isSameRecord(data.record, record);
   const ofHistory = past.all('leaderEstablished').find(({ node, i }) => inTree(past.after(node, i), record));
   const ofStandalone = past

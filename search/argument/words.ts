@@ -1,15 +1,11 @@
 /** The steps of the safety argument, and what an argument states of a run: English. */
-import {
-  containsQuorum,
-  epochOf,
-  type LogRecord,
-  type QuorumSystem,
-  type Vote,
-  zxidAsPair,
-} from '../../model/index.ts';
+import { epochOf, type LogRecord, type QuorumSystem, type Vote, zxidAsPair } from '../../model/index.ts';
+import { isQuorum } from '../../model/properties/reference/quorums.ts';
 import type { SafetyStep } from '../../model/safetySteps.ts';
 import type { Beaten } from '../../scenarios/run/narration/elections.ts';
-import { count, moment } from '../../scenarios/text/format.ts';
+import type { Line } from '../../scenarios/run/narration/line.ts';
+import { tell } from '../../scenarios/run/narration/tell.ts';
+import { count, grouped, moment } from '../../scenarios/text/format.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { names, txnText } from '../../scenarios/text/narration/phrases.ts';
 import { pathText } from '../damage/harmWords.ts';
@@ -35,6 +31,26 @@ export const rules: Readonly<Record<SafetyStep, string>> = {
   zxid: 'ZAB assumes that each transaction gets a new, higher zxid',
 };
 
+/** Rules that are no step of the safety argument. */
+export const otherRules = {
+  emptyMustNotVote: 'With db.autocreate=false, a server with an empty database must not vote',
+  mustNotStart: 'A server must refuse to start from files that show a loss',
+  votesFlow: 'A server must send its votes without delay',
+  staysUp: 'The servers of a quorum must keep running',
+  getsLeader: 'A quorum of running servers must get a leader that takes writes',
+};
+
+export type Rule = SafetyStep | keyof typeof otherRules;
+
+const signsOfLoss = {
+  noSnapshot: 'a log and no snapshot',
+  damagedSnapshots: 'only damaged snapshots',
+  damagedLog: 'a damaged record in its log',
+  oldEpoch: 'a currentEpoch below the epoch of its log',
+};
+
+export type SignOfLoss = keyof typeof signsOfLoss;
+
 type At = { readonly t: number };
 type Of = { readonly server: number };
 type About = Of & { readonly record: LogRecord };
@@ -58,7 +74,7 @@ export const isRetimed = ({ record: { txn }, other }: Record<'record' | 'other',
 
 /** For example, one server of three is a quorum if it has most of the weight. */
 export const isByWeight = ({ voters: { active }, counted }: Decision): boolean =>
-  containsQuorum(active, counted) && !containsQuorum({ kind: 'majority', voters: active.voters }, counted);
+  isQuorum(active, counted) && !isQuorum({ kind: 'majority', voters: active.voters }, counted);
 
 /** The deed is about this very transaction, so "got 1.3 when it logged 1.3" would say it twice. */
 export const isOwnDeed = ({ deed, isBefore }: Origin, zxid: number): boolean =>
@@ -146,6 +162,8 @@ function ackText({ server, leader, ack, row }: Acked): string {
   return `${server} acknowledged ${what} at ${at(row)}`;
 }
 
+const inAll = (times: number): string => (times === 1 ? '' : ` (${grouped(times)} times in this outage)`);
+
 const fields = { peerEpoch: 'epoch', zxid: 'zxid', sid: 'server id', leader: 'server id' } as Record<
   string,
   string
@@ -155,6 +173,8 @@ export const english = {
   // Steps that hold.
   committed({ record, commit }: { record: LogRecord; commit: Commit }) {
     const { server, row, counted, voters, isOfHistory } = commit;
+    if (commit.isBeforeRun)
+      return `${whole(record)} was committed before the run: ${names(counted)} began with it on disk.`;
     return voters.isStandalone
       ? `Standalone server ${server} committed ${whole(record)} at ${at(row)}.`
       : `Leader ${server} committed ${isOfHistory ? `its history, which has ${whole(record)},` : whole(record)} at ${at(row)} with the ${counted.length === 1 ? 'ACK' : 'ACKs'} of ${names(counted)}${byWeight(commit)}.`;
@@ -184,7 +204,15 @@ export const english = {
     `Leader ${p.leader} lacked ${whole(p.record)}, which is safe: no leader had committed it.`,
 
   // The false step, and the facts that complete it.
-  but: (p: { name: SafetyStep; fact: Required<LocalText> }) => `${rules[p.name]}, but ${p.fact.en}.`,
+  but: (p: { name: Rule; fact: Required<LocalText> }) =>
+    `${{ ...rules, ...otherRules }[p.name]}, but ${p.fact.en}.`,
+  fact: (p: { fact: Required<LocalText> }) => `${p.fact.en.replace(/^./, (first) => first.toUpperCase())}.`,
+  votedWhileEmpty: ({ server, start, victory }: Of & { start: At; victory: Row<'stateChanged'> }) =>
+    `${server} started empty at ${at(start)}, and its vote elected ${victory.node === server ? 'itself' : victory.node} at ${at(victory)}`,
+  startedWith: (p: Of & { start: At; sign: SignOfLoss }) =>
+    `${p.server} started at ${at(p.start)} with ${signsOfLoss[p.sign]}`,
+  wroteAlone: (p: { record: LogRecord; commit: Commit }) =>
+    `${id(p.record)} was written in standalone mode, and only ${names(p.commit.counted)} had it`,
   answeredEarly: (p: About) => `${p.server} answered ${whole(p.record)}, which no leader has committed`,
   appliedEarly: (p: About & { row: At }) =>
     `${p.server} applied ${whole(p.record)} at ${at(p.row)}, before any leader had committed it`,
@@ -207,8 +235,8 @@ export const english = {
     `${ackText(p)}, although ${p.server} had promised epoch ${p.epoch} at ${at(p.promise)}`,
   ackedEarly: (p: Acked & About & { state: 'unsynced' | 'unread' | 'absent'; isAlone: boolean }) =>
     `${p.isAlone ? `${p.server} committed ${id(p.record)} at ${at(p.row)}` : ackText(p)}, when ${id(p.record)} was ${{ unsynced: 'not yet synced to its disk', unread: 'in a part of its log that a restart does not read', absent: 'in none of its files' }[p.state]}`,
-  lost: (p: About & From & { isEarlier: boolean; isUnwritten: boolean; staleAck: Of | undefined }) =>
-    `${p.server} ${p.isUnwritten ? `had ${id(p.record)} only in memory, and lost it` : `lost ${id(p.record)}`}${p.isEarlier ? ' from its disk' : ''} ${when(p.origin)}${p.staleAck ? `; leader ${p.staleAck.server} still counted its ACK after that` : ''}`,
+  lost: (p: About & From & { isEarlier: boolean; isUnwritten: boolean; staleAck: Decision | undefined }) =>
+    `${p.server} ${p.isUnwritten ? `had ${id(p.record)} only in memory, and lost it` : `lost ${id(p.record)}`}${p.isEarlier ? ' from its disk' : ''} ${when(p.origin)}${p.staleAck ? `; leader ${p.staleAck.server} still counted its ACK for a commit at ${at(p.staleAck.row)}` : ''}`,
   ledFrom: (p: About & { zxid: number; row: At }) =>
     `${p.server} took ${id(p)} for its last zxid as it began to lead at ${at(p.row)}, although its log had ${id(p.record)}`,
   reportedZxid: (p: About & { leader: number; zxid: number; row: At }) =>
@@ -247,8 +275,8 @@ export const english = {
   overstated: (p: Of & { row: At; epoch: number; current: number }) =>
     `${p.server} put epoch ${p.epoch} in its vote at ${at(p.row)}, although its currentEpoch was ${p.current}.`,
   likewise: (p: { fact: Required<LocalText> }) => `Likewise, ${p.fact.en}.`,
-  countedSilent: (p: Of & { silent: readonly number[] }) =>
-    `${p.server} counted ${p.silent.length === 1 ? 'an ACK of server' : 'ACKs of the servers'} ${names(p.silent)}, which had sent none.`,
+  countedSilent: (p: Of & { silent: readonly number[]; row: At; zxid: number | null }) =>
+    `At ${at(p.row)}, ${p.server} also counted ${names(p.silent)}, which had not acknowledged ${p.zxid === null ? 'its history' : zxidAsPair(p.zxid)}.`,
   gotVoters: (p: Of & From & { isAlone: boolean }) =>
     `${p.server} ${p.isAlone ? 'read a zoo.cfg without other servers' : 'got its voters'} ${when(p.origin)}.`,
   forgotVoters: (p: Of & From & { pending: QuorumSystem; deleted: At | undefined }) =>
@@ -263,6 +291,8 @@ export const english = {
   diskFailed: (p: Of & { row: At; isFull: boolean }) =>
     `A write of ${p.server} had failed, after its disk ${p.isFull ? 'filled up' : 'began to fail'} at ${at(p.row)}.`,
   thenLost: (p: About & From) => `${p.server} lost ${id(p.record)} ${when(p.origin)}.`,
+  leftMemory: (p: About & From) =>
+    `${p.server} had ${id(p.record)} in memory until it lost that copy, too, ${when(p.origin)}.`,
   damaged: (p: Of & { row: At }) => `A file of ${p.server} had been damaged at ${at(p.row)}.`,
   loaded: (p: Of & { snapshot: number | null; replayed: number; row: At }) =>
     `At ${at(p.row)}, ${p.server} started from ${p.snapshot === null ? 'no snapshot' : `snapshot ${zxidAsPair(p.snapshot)}`} and ${count(p.replayed, 'transaction')} of its log.`,
@@ -289,6 +319,18 @@ export const english = {
     `At ${at(p.row)}, ${p.server} changed its vote from ${candidate(p.before)} to ${candidate(p.after)}${p.decidedBy in fields ? `, by the ${fields[p.decidedBy]}` : ''}.`,
   wentWrong: (p: Of & From & { path: string }) =>
     `${pathText(p.path)} went wrong on ${p.server} ${when(p.origin)}.`,
+
+  // Outages.
+  happened: (p: { line: Line; times: number }) =>
+    `at ${moment(p.line.atUs)}, ${tell(p.line, 'en')}${inAll(p.times)}`,
+  heldVote: (p: { row: At & { node: number }; posted: At; to: number; dialled: number; times: number }) =>
+    `a vote from ${p.row.node} to ${p.to} waited from ${at(p.posted)} to ${at(p.row)}, while ${p.row.node} dialled ${p.dialled}, which did not answer${inAll(p.times)}`,
+  lastPacket: ({ server, row, packet }: Of & { row: At & Record<'node' | 'peer', number>; packet: string }) =>
+    `The last packet to or from ${server} was ${packet} from ${row.peer}, which ${row.node} received at ${at(row)}.`,
+  standstill: (p: { servers: readonly number[]; row: At }) =>
+    `${names(p.servers)} ${p.servers.length === 1 ? 'has not changed its role' : 'have not changed their roles'} since ${at(p.row)}`,
+  lastMove: ({ line }: { line: Line }) =>
+    `The last decision of ${line.node}, at ${moment(line.atUs)}: ${tell(line, 'en')}.`,
 
   // Elections.
   won: (p: Of & { row: At; voters: readonly number[] }) =>

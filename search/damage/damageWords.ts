@@ -38,7 +38,7 @@ export const damageInEnglish = {
     `The story${needs.length === 0 ? '' : `, which needs ${list(needs, 'en')}`}`,
   likewise: (servers: readonly number[]) => `; the same for ${names(servers)}`,
   loop: (from: string, times: number) =>
-    `A loop begins again with its step of ${from}, which has run ${grouped(times)} times before`,
+    `The steps since ${from} now repeat; this is turn ${grouped(times + 1)} of that loop`,
   waits: (texts: readonly string[]) => texts.join('; '),
   repeats: (times: number) => `The servers repeat the same steps, ${grouped(times)} times`,
   stalls: 'From here on, no write can succeed',
@@ -51,7 +51,7 @@ export const damageInEnglish = {
   notHereWithFix: 'With the fix, the server does not do this here.',
   /** With the fix from the start, the run may not have come here. */
   withFix: (text: string, from: string | null, at: string | null) =>
-    `With the fix from ${from ?? 'here'} on${at === null ? '' : `, at ${at}`}: ${text}`,
+    `If the bug were fixed ${from === null ? 'at this moment' : `at ${from}`}, this would happen instead${at === null ? '' : ` at ${at}`}: "${text}"`,
   notWithFix: (text: string) => `With the fix this does not happen: ${text}`,
   usual: ({ name, value, usual, isTiming }: NeededSetting) =>
     `${name} = ${value} (default: ${usual})${isTiming ? ', for which its steps are timed' : ''}`,
@@ -75,6 +75,9 @@ export const damageInEnglish = {
     `The failure goes away without ${list(bugs, 'en')}, but perhaps only because the timing changes.`,
   noBug: (verbs: readonly string[]) =>
     `ZooKeeper relies on disks to keep what they have synced, but in this story a disk loses synced data (${verbs.join(', ')}). This is not a bug.`,
+  wrongStep: (p: Readonly<Record<'verb' | 'key' | 'value' | 'safer', string>>) =>
+    `The wrong step is the ${p.verb} with "${p.key}: ${p.value}". With "${p.key}: ${p.safer}", the same story passes.`,
+  alsoNeeds: (bugs: readonly string[]) => `To fail as shown, the story also needs ${list(bugs, 'en')}.`,
   damagesFiles: (servers: readonly number[]) =>
     `The story damages the files of ${list(servers, 'en')}, and ZooKeeper does not repair them. This is not a bug. Bring one server back before the next loses its files.`,
   stopsTooEarly: (isEnabled: boolean) =>

@@ -79,9 +79,17 @@ export const harmsInEnglish = {
       ? `at ${moment(atUs)} servers ${one.server} and ${other.server} both lead epoch ${one.epoch}`
       : `at ${moment(atUs)} server ${other.server} leads epoch ${other.epoch}, which server ${one.server} has led before${what === undefined ? '' : `, and lacks ${what}, which ${one.server} has committed`}`;
   },
-  lostWrite({ write: { type, path: whole, data, atMs }, leader, found, keptBy }: LostWrite): string {
+  lostWrite({
+    write: { type, path: whole, data, atMs },
+    leader,
+    found,
+    keptBy,
+    isBeforeRun,
+  }: LostWrite): string {
     const path = pathText(whole);
-    const answered = `was answered at ${moment(Math.round(atMs * 1_000))}`;
+    const answered = isBeforeRun
+      ? 'was committed before the run'
+      : `was answered at ${moment(Math.round(atMs * 1_000))}`;
     // Only a standalone server serves in epoch 0.
     const leads =
       leader.epoch === 0

@@ -26,8 +26,9 @@ import type { ResolvedScenario, RunDescription } from '../../scenarios/story/res
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
-import { argumentIn } from './harmArgument.ts';
-import type { Argument } from '../argument/step.ts';
+import { argumentIn, withOutage } from './harmArgument.ts';
+import { areDisksAlone, verbsAsWritten } from './lostDisks.ts';
+import { type Argument, falseStepsOf } from '../argument/step.ts';
 import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
@@ -39,11 +40,13 @@ import {
   type Mistake,
   mistakeOf,
   suspectsFor,
+  withNeededBugs,
   withoutMistake,
   withViolation,
 } from './mistake.ts';
 import { type NeededSetting, neededSettings } from './neededSettings.ts';
-import { procedureBehind } from './procedure.ts';
+import { type Procedure, procedureBehind, wrongStepBehind } from './procedure.ts';
+import { withViolations } from './violationArgument.ts';
 import { harmsInChinese } from './zh-CN/harmWords.ts';
 import { STUCK } from '../subject.ts';
 
@@ -67,7 +70,7 @@ export interface Inquiry {
   readonly harms: readonly ToldHarm[] | null;
   /** Their facts. */
   readonly seen: readonly HarmSeen[];
-  /** Why the first harm to data happened. */
+  /** Why the first rule was broken, and why each harm happened. */
   readonly argument: Argument;
   /** Of the violation. */
   readonly damage: Damage;
@@ -82,7 +85,7 @@ export interface Inquiry {
   /** The verbs behind the first harm or the violation, if no bug is: ZooKeeper does not promise to survive their faults. */
   readonly faults: readonly string[];
   /** What is wrong with the story, if no bug and no fault of a disk is behind the failure. */
-  readonly procedure: Required<LocalText> | null;
+  readonly procedure: Procedure | null;
   readonly needs: readonly NeededSetting[];
   /** A replay has reached its limit of events, so a bug or a setting may be missing. */
   readonly budgetRanOut: boolean;
@@ -128,7 +131,8 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const seen = isPlayable
     ? harmsAsJudged(harmsFor({ ...scenario, run }, failure, asked.harm), judgement)
     : null;
-  const argument = argumentIn(run, seen ?? []);
+  const ofData = argumentIn(run, seen ?? []);
+  const argument = withOutage({ ...scenario, run }, seen ?? [], ofData);
   const isTried = isPlayable && depth !== 'causes';
   const violation = isTried && isBuiltIn(failure) ? failure : null;
   const ofHarms = isTried ? (seen ?? []).map((one) => failureOfHarm(run, one)) : [];
@@ -136,10 +140,11 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const budget = budgetOfBlame();
   const effects = {
     failures: ofHarms.length > 0 ? ofHarms : worst ? [worst] : [],
-    step: argument.at(-1)?.fails,
+    step: falseStepsOf(ofData)[0],
   };
   const found = mistakeFor(run, seen ?? [], effects, budget, asked.knownBug);
-  const { mistake, cures } = judgement ? mistakeAsJudged(found, judgement, run) : found;
+  const { mistake: blamed, cures } = judgement ? mistakeAsJudged(found, judgement, run) : found;
+  const mistake = blamed && depth === 'all' ? withNeededBugs(blamed, run, effects.failures, budget) : blamed;
   const ending = worst && endingAfter(run, worst);
   const retraced = traceToBreach({ run }, failure, begin);
   const servers = seen?.[0]
@@ -151,27 +156,31 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       : firstBugEvent(mistake, ending, worst, servers);
   const isWhole = depth === 'all' && worst !== null && worst.event - savedEvents(run) <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
-  const faults =
+  const verbs =
     mistake === null && worst !== null ? verbsBehind(run, worst.property, budget, worst.atUs) : [];
   const isHarmless =
     isBuiltIn(failure) && seen?.every(({ name }) => name !== 'outage' && name !== (asked.harm ?? name));
   // Where a server has broken a rule of the protocol, the story and its settings are not to blame.
   const isByTheRules = mistake === null && !('guard' in retraced.values);
+  const wrongStep = isWhole && isByTheRules ? wrongStepBehind(scenario) : null;
   const procedure =
-    isWhole && isByTheRules && faults.length === 0
+    wrongStep ??
+    (isWhole && isByTheRules && verbs.length === 0
       ? procedureBehind({ ...scenario, run }, worst, cures.length > 0 ? [] : needs, effects.step)
-      : null;
+      : null);
+  const whole = withViolations(argument, failure, { scenario, retraced, begin });
+  const isOfDisks = wrongStep === null && areDisksAlone(verbs, failure, retraced, { ofHarms: ofData, whole });
   const damage = damageOf(scenario, failure, retraced);
   return {
     harms: seen?.map(toldHarm) ?? null,
     seen: seen ?? [],
-    argument,
+    argument: whole,
     damage,
     outage: isHarmless ? longestOutage({ run }, EVENTS_MAX) : undefined,
     mistake:
       mistake && violation && ofHarms.length > 0 ? withViolation(mistake, run, violation, budget) : mistake,
     knownBug: violation === null ? (asked.knownBug ?? null) : (mistake?.known ?? null),
-    faults,
+    faults: isOfDisks ? verbsAsWritten(verbs, scenario.asked?.story) : [],
     procedure,
     goesAwayWithout: procedure === null ? cures : [],
     needs,

@@ -1,6 +1,7 @@
 /** The bugs behind a failure or its harms, as a report names them. */
 import { type HarmName, type HarmSeen, propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { falseStepsOf } from '../argument/step.ts';
 import { argumentIn } from './harmArgument.ts';
 import {
   type Blamed,
@@ -12,6 +13,7 @@ import {
   forBlame,
   knownOf,
   namesOf,
+  needsBug,
   verbsBehind,
   withFixOf,
 } from '../../scenarios/run/knownBug.ts';
@@ -21,8 +23,9 @@ import { playStory } from '../../scenarios/run/play.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import type { KnownBug } from '../../scenarios/run/runResult.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
-import { switchedOff, variantsIn } from '../../scenarios/story/resolve/fixes.ts';
-import { type Budget, experiment, failing } from '../../scenarios/run/experiment.ts';
+import { fixesIn, others, switchedOff, variantsIn } from '../../scenarios/story/resolve/fixes.ts';
+import { showing, withGrace } from '../../scenarios/run/replays.ts';
+import { type Budget, enough, experiment, failing, needed } from '../../scenarios/run/experiment.ts';
 import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 
 export interface Mistake {
@@ -34,6 +37,8 @@ export interface Mistake {
   readonly ofRelease?: readonly string[];
   /** The harms that the story does with these bugs alone, if that is not all of them. */
   readonly alone?: readonly HarmName[];
+  /** With the fixes of all other bugs, the story fails in the same way only if it keeps these. */
+  readonly alsoNeeded?: readonly string[];
   /** The violation comes with their fixes, too. These bugs are behind it, if any are. */
   readonly ofViolation?: readonly string[];
 }
@@ -83,7 +88,7 @@ export function knownBugsOfHarm(run: RunDescription, name: HarmName): readonly s
   const harms = harmsOf({ run }, { eventsMax: EVENTS_MAX }).filter((one) => one.name === name);
   if (harms[0] === undefined) return [];
   const { property, atUs } = failureOfHarm(run, harms[0]);
-  const step = argumentIn(run, harms).at(-1)?.fails;
+  const [step] = falseStepsOf(argumentIn(run, harms));
   const [effects, budget] = [{ names: [property], atUs, step }, budgetOfBlame()];
   const found = suspectsFor(run, effects, budget);
   const blamed = found && confirmed(found, run, effects, budget);
@@ -105,6 +110,41 @@ export function withViolation(
     return mistake;
   const blamed = bugsToBlame(fixed, { names: [property], atUs }, budget);
   return { ...mistake, ofViolation: blamed === null ? [] : namesOf(blamed) };
+}
+
+const namesIn = ({ known, switchedOn }: Mistake): readonly string[] => known?.names ?? switchedOn;
+
+/**
+ * The fixes of the blamed bugs prevent all harms. But a second harm may take a second bug, and a race may take the timing of another.
+ *
+ * @param failures - One for each harm; without a harm, the violation. @returns The mistake, with all bugs that the story needs.
+ */
+export function withNeededBugs(
+  mistake: Mistake,
+  run: RunDescription,
+  failures: readonly Failure[],
+  budget: Budget,
+): Mistake {
+  const rest = others([...new Set([...fixesIn(run), ...variantsIn(run)])], namesIn(mistake));
+  const areEnough = (kept: readonly string[]): boolean =>
+    failures.every(({ property, atUs }) => {
+      const effects = { names: [property], atUs };
+      const fixed = withFixOf({ names: others(rest, kept) }, withGrace(run, effects));
+      return experiment(fixed, (same) => same, { replay: showing(effects, budget), budget }) === 'remains';
+    });
+  if (rest.length === 0 || areEnough([])) return mistake;
+  const few = enough(rest, areEnough);
+  // Another delay can hide a harm, so more bugs are not always worse.
+  const alsoNeeded = needed(areEnough(few) ? few : rest, areEnough);
+  return budget.events > 0 && areEnough(alsoNeeded) ? { ...mistake, alsoNeeded } : mistake;
+}
+
+/** @returns For a shrinker: the bug behind a violation. A shorter story may violate the same property through another. */
+export function bugToKeep(run: RunDescription, property: string): string | undefined {
+  if (fixesIn(run).length + variantsIn(run).length < 2) return undefined;
+  const mistake = mistakeBehind(run, property);
+  const effects = { names: [property], atUs: run.untilUs };
+  return mistake === null ? undefined : namesIn(mistake).find((name) => needsBug(name, run, effects));
 }
 
 /** @returns The variants and open bugs behind the first violation of a run. One that is known to violate its property comes first. */

@@ -25,9 +25,26 @@ import { passingRounds } from '../fewest/rounds.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { EVENTS_MAX } from './mistake.ts';
+import { wrongStepOf } from './wrongStep.ts';
+import { isQuorum } from '../../model/properties/reference/quorums.ts';
 import { verdictOf } from '../../scenarios/run/account/account.ts';
 import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import { failureOf } from '../../scenarios/run/failure.ts';
+
+/** The sentence, and what it blames. `lists`: of voters. `weights`: or groups. */
+export interface Procedure extends Required<LocalText> {
+  readonly blames: 'steps' | 'lists' | 'weights' | readonly NeededSetting[];
+}
+
+const blaming = (blames: Procedure['blames'], text: (language: Language) => string): Procedure => ({
+  ...inEachLanguage(text),
+  blames,
+});
+
+export function wrongStepBehind({ asked }: ResolvedScenario): Procedure | null {
+  const step = asked && wrongStepOf(asked.story);
+  return step ? blaming('steps', (language) => wordsIn(language).wrongStep(step)) : null;
+}
 
 /**
  * @param needs - The settings with whose defaults the failure does not happen.
@@ -39,22 +56,23 @@ export function procedureBehind(
   failure: Failure,
   needs: readonly NeededSetting[],
   step: Protected | null = null,
-): Required<LocalText> | null {
+): Procedure | null {
   const { property } = failure;
   const { run } = playStory({ run: description }, { property });
   const leaderless = property === LEADERLESS ? staysLeaderless(description, run) : null;
   const { reconfigEnabled } = configurationOf(description.ensemble);
   if (leaderless?.undone !== undefined)
-    return inEachLanguage((language) => wordsIn(language).stopsTooEarly(reconfigEnabled));
+    return blaming('steps', (language) => wordsIn(language).stopsTooEarly(reconfigEnabled));
   const damaged = [
     ...(leaderless?.exited.map(({ server }) => server) ?? []),
     ...(leaderless?.damaged ?? []),
   ].filter((id) => conditionsOf(run)?.damaged.includes(id));
-  if (damaged.length > 0) return inEachLanguage((language) => wordsIn(language).damagesFiles(damaged));
-  const servers =
-    reconfigsIn(description).length > 0 || (step ?? 'overlap') !== 'overlap'
-      ? []
-      : run.world.ids.flatMap((id) => asServer(run.world.stateOf(id)) ?? []);
+  const running = run.world.ids.flatMap((id) => asServer(run.world.stateOf(id)) ?? []);
+  const sound = running.map(({ id }) => id).filter((id) => !damaged.includes(id));
+  // A quorum of sound servers must get by without the damaged ones.
+  if (damaged.length > 0 && !running.some(({ config }) => isQuorum(config.quorum, sound)))
+    return blaming('steps', (language) => wordsIn(language).damagesFiles(damaged));
+  const servers = reconfigsIn(description).length > 0 || (step ?? 'overlap') !== 'overlap' ? [] : running;
   const quorums = servers.map(({ id, config: { quorum } }) => ({ id, quorum, key: quorum.voters.join() }));
   if (quorums.some((one) => quorums.some((other) => needNotMeet(one.quorum, other.quorum)))) {
     const lists = [...new Set(quorums.map(({ key }) => key))].map((key) => ({
@@ -64,7 +82,8 @@ export function procedureBehind(
     if (lists.length > 1) {
       const listed = lists.flatMap(({ voters }) => voters);
       const advice = asked && adviceOnLists(asked.story, new Set(listed).size === listed.length);
-      return inEachLanguage(
+      return blaming(
+        'lists',
         (language) => wordsIn(language).differentLists(lists) + (advice?.(language) ?? ''),
       );
     }
@@ -73,10 +92,10 @@ export function procedureBehind(
     );
     const sets = alike.filter(([first], at) => first === quorums[at]?.id);
     const isRollout = asked?.steps.some((step) => 'zooCfg' in step) === true;
-    return inEachLanguage((language) => wordsIn(language).differentWeights(sets, isRollout));
+    return blaming('weights', (language) => wordsIn(language).differentWeights(sets, isRollout));
   }
   const settings = causesAmong(needs, description, failure);
-  return settings.length === 0 ? null : inEachLanguage((language) => wordsIn(language).settings(settings));
+  return settings.length === 0 ? null : blaming(settings, (language) => wordsIn(language).settings(settings));
 }
 
 /** @param areApart - No server is in two of the lists, as after a planned move. @returns Only what makes this very story pass. */

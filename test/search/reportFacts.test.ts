@@ -135,5 +135,5 @@ it.each([
 it('the loop of a server that is cut off does not explain why another answers no write', async () => {
   const out = await typed('explain', 'cutOff.yaml');
   expect(out).toContain('for server 3 to answer a request');
-  expect(out).not.toMatch(/A loop begins|redials|1 waits/);
+  expect(out).not.toMatch(/now repeat|redials|1 waits/);
 });

@@ -47,6 +47,8 @@ export interface LostWrite {
   readonly found: { readonly data: string | null; readonly isLater?: true } | null;
   /** Another server that still leads, and has it. */
   readonly keptBy?: ProcessId;
+  /** The story has put the write on the disks of a quorum. That counts as answered at time 0, by no server. */
+  readonly isBeforeRun?: true;
 }
 
 /** What a client reads of a znode. */

@@ -1,5 +1,5 @@
 /** A client was told that it has changed a znode, and the newest leader lacks that change. A lost session or a read does not count. */
-import { epochOf, type Tree, type ZabProcess, znodesOf } from '../../../model/index.ts';
+import { epochOf, type Tree, type ZabProcess, znodesOf, zxidAsPair } from '../../../model/index.ts';
 import { answeredIn, REPLYING } from '../../../model/client/outcomes/replies.ts';
 import {
   isRivalled,
@@ -7,6 +7,11 @@ import {
   SUCCEEDING,
   type Succession,
 } from '../../../model/properties/nothingAnsweredIsLost.ts';
+import {
+  type CommittedBefore,
+  committedBefore,
+  lackedOf,
+} from '../../../model/properties/committedBefore.ts';
 import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import {
   type Finding,
@@ -23,7 +28,8 @@ import { type HarmGhost, type HarmMonitor, type Leadership, type LostWrite, prop
 interface Answer {
   readonly write: AnsweredWrite;
   readonly through: ProcessId;
-  readonly row: number;
+  /** Null: the story has put the write on the disks. */
+  readonly row: number | null;
 }
 
 interface Newest extends Leadership {
@@ -37,15 +43,21 @@ interface Newest extends Leadership {
 interface Ghost extends HarmGhost, Succession {
   answers: SharedLog<Answer>;
   newest: Newest | null;
+  /** Null until a server starts. */
+  before: CommittedBefore | null;
 }
 
 export const lostWrite: HarmMonitor = property<Ghost, ZabProcess>({
   name: propertyOfHarm('lost-write'),
   mood: 'always',
-  watches: [...SUCCEEDING, ...REPLYING],
-  init: () => ({ facts: null, answers: SharedLog.empty(), newest: null, proposers: [] }),
-  copy: ({ facts, answers, newest, proposers }) => ({ facts, answers, newest, proposers }),
+  watches: ['start', ...SUCCEEDING, ...REPLYING],
+  init: () => ({ facts: null, answers: SharedLog.empty(), newest: null, before: null, proposers: [] }),
+  copy: (ghost) => ({ ...ghost }),
   observe(ghost, seen, states) {
+    if (seen.kind === 'start') {
+      if (serverAt(states, seen.process) !== null) ghost.before ??= committedBefore(seen.process, states);
+      return null;
+    }
     const epoch = newestEpochIn(ghost, ghost.newest?.epoch ?? 0, seen, states);
     return epoch === null ? answered(ghost, seen, states) : established(ghost, epoch, seen, states);
   },
@@ -65,7 +77,16 @@ function established(ghost: Ghost, epoch: number, seen: SeenObservation, states:
   ghost.newest = newest;
   for (const answer of ghost.answers)
     if (lacks(tree, answer.write)) return found(ghost, answer, newest, states);
-  return null;
+  const zxid = lackedOf(ghost.before ?? [], tree);
+  return zxid === null
+    ? null
+    : found(ghost, { write: writeBefore(zxid), through: 0, row: null }, newest, states);
+}
+
+/** Each transaction of a `log:` has written its own zxid to a znode of that name. */
+function writeBefore(zxid: number): AnsweredWrite {
+  const name = zxidAsPair(zxid);
+  return { type: 'set', path: `/${name}`, data: name, ephemeral: false, zxid, atMs: 0 };
 }
 
 /** The answer may come after the next leader is established. */
@@ -118,7 +139,7 @@ function found(ghost: Ghost, { write, through, row }: Answer, newest: Newest, st
       other?.role.kind === 'leading' && other.role.step === 'broadcast' && !lacks(other.database.tree, write)
     );
   });
-  const rows = [row, newest.row].toSorted((a, b) => a - b);
+  const rows = [row ?? [], newest.row].flat().toSorted((a, b) => a - b);
   ghost.facts = {
     name: 'lost-write',
     write: { ...write },
@@ -126,6 +147,7 @@ function found(ghost: Ghost, { write, through, row }: Answer, newest: Newest, st
     leader: { server, epoch },
     found: foundIn(tree, write),
     ...(keptBy !== undefined && { keptBy }),
+    ...(row === null && { isBeforeRun: true }),
     rows,
   };
   return { rows, values: { server: through, leader: server, epoch, zxid: write.zxid } };

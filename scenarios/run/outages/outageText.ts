@@ -7,8 +7,13 @@ export function outageText({
   cause,
   withoutQuorumUs,
   endsWithoutQuorum,
+  later,
 }: Outage): MessageOf<typeof outagesInEnglish> {
-  const lasting = { withoutQuorumUs, ...(endsWithoutQuorum === true && { isOpen: true }) };
+  const lasting = {
+    withoutQuorumUs,
+    ...(endsWithoutQuorum === true && { isOpen: true }),
+    ...(later && { later }),
+  };
   if ('isHung' in cause)
     return {
       id: cause.isOfLearners ? 'outage.learnersHung' : 'outage.hung',

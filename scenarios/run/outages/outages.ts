@@ -17,7 +17,7 @@ import {
 } from '../../../model/index.ts';
 import { hasPendingQuorum, pendingOf } from '../../../model/server/roles/reconfigState.ts';
 import { type ProcessId, type Property, property, type SeenObservation } from '../../../sim/index.ts';
-import type { Unable } from '../../text/outages.ts';
+import type { LaterCause, Unable } from '../../text/outages.ts';
 import type { ZabStates } from '../serverFacts.ts';
 import {
   areLinked,
@@ -29,6 +29,7 @@ import {
   runningAt,
   writableLeader,
 } from './service.ts';
+import { ENDS, withLaterCauses } from './laterCauses.ts';
 import { SERVICE_WATCHES } from './serviceWatches.ts';
 
 /** A time in which no write could succeed. */
@@ -37,6 +38,8 @@ export interface Outage {
   /** Null: it lasts to the end of the run. */
   readonly untilUs: number | null;
   readonly cause: OutageCause;
+  /** Leaders that stopped or were paused while it lasted. */
+  readonly later?: readonly LaterCause[];
   /**
    * How much of that time no quorum of servers was running and connected, so that no leader could be elected:
    * microseconds. The rest was spent on elections and synchronisation, or on disks and threads that did not work.
@@ -114,6 +117,8 @@ interface Watch {
   proposed: Readonly<Record<ProcessId, number>>;
   /** The last row that was looked at, if it was that of a fault. */
   faultRow: number | null;
+  /** The servers that ran and were leading then, established or not. */
+  leading: readonly ProcessId[];
 }
 
 interface Waiting {
@@ -138,6 +143,7 @@ const begin = (): Watch => ({
   waiting: null,
   proposed: {},
   faultRow: null,
+  leading: [],
 });
 
 export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
@@ -155,6 +161,8 @@ export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>
     const running = states.servers.map((id) => runningAt(states, id)).filter((server) => server !== null);
     noteOutage(watch, seen, running, states);
     noteBeginning(watch, seen, running, states);
+    if (watch.open !== null) watch.open = withLaterCauses(watch.open, watch.leading, seen, states);
+    watch.leading = running.flatMap(({ id, role }) => (role.kind === 'leading' ? id : []));
     noteRivals(watch, seen.atUs, running);
     return null;
   },
@@ -327,8 +335,6 @@ function canElect(running: Running, states: ZabStates): boolean {
     return isQuorumOf(server, reached) && hasPendingQuorum(server, reached);
   });
 }
-
-const ENDS: readonly string[] = ['kill', 'powerOff', 'exit'];
 
 function causeOf(
   leader: ProcessId,

@@ -1,5 +1,7 @@
 /** The steps of the safety argument, and what an argument states of a run: Chinese. */
 import { epochOf, type LogRecord, type Vote, zxidAsPair } from '../../../model/index.ts';
+import { tell } from '../../../scenarios/run/narration/tell.ts';
+import { grouped, moment } from '../../../scenarios/text/format.ts';
 import type { Translation } from '../../../scenarios/text/catalogue.ts';
 import { names, txnText } from '../../../scenarios/text/narration/zh-CN/phrases.ts';
 import { pathText } from '../../damage/harmWords.ts';
@@ -14,7 +16,9 @@ import {
   isByWeight,
   isOwnDeed,
   isRetimed,
+  type otherRules as othersInEnglish,
   type rules as inEnglish,
+  type SignOfLoss,
   votersText,
 } from '../words.ts';
 
@@ -33,6 +37,21 @@ export const rules: typeof inEnglish = {
   replay: '相同的事务必须得出相同的数据',
   disk: 'ZAB 假定磁盘不会丢失已刷盘的内容',
   zxid: 'ZAB 假定每个事务都得到更大的新 zxid',
+};
+
+const otherRules: typeof othersInEnglish = {
+  emptyMustNotVote: '在 db.autocreate=false 时，数据库为空的服务器不得投票',
+  mustNotStart: '文件显示有数据丢失时，服务器必须拒绝启动',
+  votesFlow: '服务器必须立即发出选票',
+  staysUp: '构成法定人数的服务器必须保持运行',
+  getsLeader: '构成法定人数的运行中服务器必须得到一个接受写入的领导者',
+};
+
+const signsOfLoss: Readonly<Record<SignOfLoss, string>> = {
+  noSnapshot: '有日志而没有快照',
+  damagedSnapshots: '只有损坏的快照',
+  damagedLog: '日志中有损坏的记录',
+  oldEpoch: '的 currentEpoch 低于日志的纪元',
 };
 
 const whole = (record: LogRecord): string =>
@@ -122,11 +141,15 @@ function ackText({ server, leader, ack, row }: Acked): string {
   return `${server} 在 ${at(row)} 确认了${ack.kind === 'newLeaderAckSent' ? `领导者 ${leader} 的历史` : ` ${id(ack.data)}`}`;
 }
 
+const inAll = (times: number): string => (times === 1 ? '' : `（这次中断中共 ${grouped(times)} 次）`);
+
 const fields: Readonly<Record<string, string>> = { peerEpoch: '纪元', zxid: ' zxid', sid: '服务器 id' };
 
 export const chinese: Translation<typeof english> = {
   committed({ record, commit }) {
     const { server, row, counted, voters, isOfHistory } = commit;
+    if (commit.isBeforeRun)
+      return `${whole(record)}在运行之前已提交：${names(counted)} 的磁盘上一开始就有它。`;
     return voters.isStandalone
       ? `单机服务器 ${server} 在 ${at(row)} 提交了 ${whole(record)}。`
       : `领导者 ${server} 在 ${at(row)} 凭 ${names(counted)} 的确认${byWeight(commit)}提交了${isOfHistory ? '它的历史，其中有' : ''} ${whole(record)}。`;
@@ -150,7 +173,13 @@ export const chinese: Translation<typeof english> = {
   sameHistory: (p) => `${names(p.servers)} 应用了相同的事务。`,
   uncommitted: (p) => `领导者 ${p.leader} 没有 ${whole(p.record)}是对的：没有领导者提交过它。`,
 
-  but: (p) => `${rules[p.name]}，但${/^[\w/]/.test(p.fact['zh-CN']) ? ' ' : ''}${p.fact['zh-CN']}。`,
+  but: (p) =>
+    `${{ ...rules, ...otherRules }[p.name]}，但${/^[\w/]/.test(p.fact['zh-CN']) ? ' ' : ''}${p.fact['zh-CN']}。`,
+  fact: (p) => `${p.fact['zh-CN']}。`,
+  votedWhileEmpty: ({ server, start, victory }) =>
+    `${server} 在 ${at(start)} 以空数据库启动，它的选票在 ${at(victory)} 选出了${victory.node === server ? '它自己' : ` ${victory.node}`}`,
+  startedWith: (p) => `${p.server} 在 ${at(p.start)} 启动了，而它${signsOfLoss[p.sign]}`,
+  wroteAlone: (p) => `${id(p.record)} 是在单机模式下写入的，只有 ${names(p.commit.counted)} 有它`,
   answeredEarly: (p) => `${p.server} 应答了 ${whole(p.record)}，而没有领导者提交过它`,
   appliedEarly: (p) => `${p.server} 在 ${at(p.row)} 应用了 ${whole(p.record)}，当时还没有领导者提交它`,
   activatedEarly: (p) =>
@@ -171,7 +200,7 @@ export const chinese: Translation<typeof english> = {
   ackedEarly: (p) =>
     `${p.isAlone ? `${p.server} 在 ${at(p.row)} 提交了 ${id(p.record)}` : ackText(p)}，当时 ${id(p.record)} ${{ unsynced: '还没有刷到它的磁盘', unread: '位于它的日志中重启时不会读取的部分', absent: '不在它的任何文件中' }[p.state]}`,
   lost: (p) =>
-    `${p.server} ${p.isEarlier ? '的磁盘' : ''}丢失了${p.isUnwritten ? '只在内存中的' : ''} ${id(p.record)}${when(p.origin)}${p.staleAck ? `；此后领导者 ${p.staleAck.server} 仍计入了它的确认` : ''}`,
+    `${p.server} ${p.isEarlier ? '的磁盘' : ''}丢失了${p.isUnwritten ? '只在内存中的' : ''} ${id(p.record)}${when(p.origin)}${p.staleAck ? `；此后领导者 ${p.staleAck.server} 在 ${at(p.staleAck.row)} 提交时仍计入了它的确认` : ''}`,
   ledFrom: (p) =>
     `${p.server} 在 ${at(p.row)} 开始领导时把 ${id(p)} 当作最后的 zxid，而它的日志中有 ${id(p.record)}`,
   reportedZxid: (p) =>
@@ -205,7 +234,8 @@ export const chinese: Translation<typeof english> = {
   overstated: (p) =>
     `${p.server} 在 ${at(p.row)} 的选票中写了纪元 ${p.epoch}，而它的 currentEpoch 是 ${p.current}。`,
   likewise: (p) => `同样，${p.fact['zh-CN']}。`,
-  countedSilent: (p) => `${p.server} 还计入了没有发送确认的 ${names(p.silent)}。`,
+  countedSilent: (p) =>
+    `${p.server} 在 ${at(p.row)} 还计入了 ${names(p.silent)}，而后者没有确认过${p.zxid === null ? '它的历史' : ` ${zxidAsPair(p.zxid)}`}。`,
   gotVoters: (p) =>
     `${p.server} ${p.isAlone ? '读到一个没有其他服务器的 zoo.cfg' : '得到了它的投票者列表'}${when(p.origin)}。`,
   forgotVoters: (p) =>
@@ -218,6 +248,7 @@ export const chinese: Translation<typeof english> = {
   diskFailed: (p) =>
     `${p.server} 的磁盘在 ${at(p.row)} ${p.isFull ? '写满' : '开始出错'}，之后有一次写入失败。`,
   thenLost: (p) => `${p.server} 丢失了 ${id(p.record)}${when(p.origin)}。`,
+  leftMemory: (p) => `${p.server} 的内存中还有 ${id(p.record)}，后来这一份也丢失了${when(p.origin)}。`,
   damaged: (p) => `${p.server} 的一个文件已在 ${at(p.row)} 损坏。`,
   loaded: (p) =>
     `${p.server} 在 ${at(p.row)} 启动，${p.snapshot === null ? '没有快照，' : `加载了快照 ${zxidAsPair(p.snapshot)}，`}重放了日志中的 ${p.replayed} 个事务。`,
@@ -239,6 +270,14 @@ export const chinese: Translation<typeof english> = {
   voted: (p) =>
     `${p.server} 在 ${at(p.row)} 把选票从 ${candidate(p.before)}改为 ${candidate(p.after)}${p.decidedBy in fields ? `，依据是${fields[p.decidedBy]}` : ''}。`,
   wentWrong: (p) => `${pathText(p.path)} 在 ${p.server} 上开始出错${when(p.origin)}。`,
+
+  happened: (p) => `在 ${moment(p.line.atUs)}，${tell(p.line, 'zh-CN')}${inAll(p.times)}`,
+  heldVote: (p) =>
+    `${p.row.node} 发给 ${p.to} 的一张选票从 ${at(p.posted)} 等到 ${at(p.row)}，其间 ${p.row.node} 在连接没有应答的 ${p.dialled}${inAll(p.times)}`,
+  lastPacket: ({ server, row, packet }) =>
+    `${server} 收发的最后一个包是 ${row.peer} 的 ${packet}，${row.node} 在 ${at(row)} 收到了它。`,
+  standstill: (p) => `${names(p.servers)} 从 ${at(p.row)} 起就没有改变过角色`,
+  lastMove: ({ line }) => `${line.node} 最后的决定在 ${moment(line.atUs)}：${tell(line, 'zh-CN')}。`,
 
   won: (p) =>
     `${p.server} 在 ${at(p.row)} ${p.voters.length === 1 ? '只凭自己的选票' : `凭 ${names(p.voters)} 的选票`}当选。`,

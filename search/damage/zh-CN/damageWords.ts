@@ -27,7 +27,7 @@ export const damageInChinese: typeof damageInEnglish = {
   marked: '已标出',
   story: (needs) => `完整的故事${needs.length === 0 ? '' : `，需要 ${list(needs, 'zh-CN')}`}`,
   likewise: (servers) => `；${names(servers)} 也是如此`,
-  loop: (from, times) => `循环从 ${from} 的步骤再次开始，该步骤此前已运行 ${grouped(times)} 次`,
+  loop: (from, times) => `从 ${from} 起的步骤现在重复；这是该循环的第 ${grouped(times + 1)} 轮`,
   waits: (texts) => texts.join('；'),
   repeats: (times) => `服务器反复执行同样的步骤，共 ${times} 次`,
   stalls: '从这时起，任何写入都无法成功',
@@ -39,7 +39,7 @@ export const damageInChinese: typeof damageInEnglish = {
   waitsWithFix: '修复之后，服务器在这一步不再做别的事。',
   notHereWithFix: '修复之后，服务器在这里不这样做。',
   withFix: (text, from, at) =>
-    `若从${from === null ? '此时' : ` ${from} `}起修复${at === null ? '' : `，则在 ${at}`}：${text}`,
+    `假如在${from === null ? '此时' : ` ${from} `}修复缺陷，${at === null ? '' : `在 ${at} `}发生的就会是：“${text}”`,
   notWithFix: (text) => `若已修复则不会发生：${text}`,
   usual: ({ name, value, usual, isTiming }) =>
     `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,
@@ -57,6 +57,9 @@ export const damageInChinese: typeof damageInEnglish = {
   goesAway: (bugs) => `没有 ${list(bugs, 'zh-CN')} 时失败会消失，但这可能只是因为时序变了。`,
   noBug: (verbs) =>
     `ZooKeeper 依赖磁盘保住已同步的数据，而这个故事使磁盘丢失了已同步的数据（${verbs.join('、')}）。这不是缺陷。`,
+  wrongStep: (p) =>
+    `出错的步骤是带有 “${p.key}: ${p.value}” 的 ${p.verb}。改为 “${p.key}: ${p.safer}” 后，同一个故事可以通过。`,
+  alsoNeeds: (bugs) => `要像这样失败，故事还需要 ${list(bugs, 'zh-CN')}。`,
   damagesFiles: (servers) =>
     `故事损坏了服务器 ${servers.join('、')} 的文件，而 ZooKeeper 不会修复它们。这不是缺陷。先让一台服务器恢复，再让下一台失去文件。`,
   stopsTooEarly: (isEnabled) =>

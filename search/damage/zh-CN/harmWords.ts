@@ -41,9 +41,11 @@ export const harmsInChinese: typeof harmsInEnglish = {
       ? `${moment(atUs)} 时，服务器 ${one.server} 和 ${other.server} 同时领导纪元 ${one.epoch}`
       : `${moment(atUs)} 时，服务器 ${other.server} 领导纪元 ${other.epoch}，而服务器 ${one.server} 已领导过这个纪元${what === undefined ? '' : `；${other.server} 缺少 ${one.server} 已提交的 ${what}`}`;
   },
-  lostWrite({ write: { type, path: whole, data, atMs }, leader, found, keptBy }) {
+  lostWrite({ write: { type, path: whole, data, atMs }, leader, found, keptBy, isBeforeRun }) {
     const path = pathText(whole);
-    const answered = `已在 ${moment(Math.round(atMs * 1_000))} 得到成功的应答`;
+    const answered = isBeforeRun
+      ? '在运行之前已提交'
+      : `已在 ${moment(Math.round(atMs * 1_000))} 得到成功的应答`;
     const leads =
       leader.epoch === 0 ? `单机服务器 ${leader.server}` : `纪元 ${leader.epoch} 的领导者 ${leader.server}`;
     const but = keptBy === undefined ? '，但' : `；领导者 ${keptBy} 有这次写入，但`;

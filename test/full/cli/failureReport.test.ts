@@ -34,7 +34,7 @@ it('the parts come in order on one screen, and the story fails again in the same
         '^✗ Lost write: /job = seven was answered at 1.016 s, but leader 3 of epoch 2 has no /job',
         'bug ',
         'property "truncation durability" is violated at 1.428 s',
-        '▶ 3 sends 2 a TRUNC .* Here the bug acts. With the fix from here on: 3 rejects 2',
+        '▶ 3 sends 2 a TRUNC .* Here the bug acts. If the bug were fixed at this moment, this would happen instead: "3 rejects 2',
         'zablab: 3',
         'start: all.*failDisk: 3.*write:',
         'explain zablab explain lost.yaml',

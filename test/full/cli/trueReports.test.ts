@@ -302,5 +302,5 @@ it('a link that has healed is told with its time, and a committed log is not cal
 });
 
 it('a step that comes again after minutes is not a loop', async () => {
-  expect(await typed('explain oneAck.yaml')).toContain('A loop begins again with its step of 193.165 s');
+  expect(await typed('explain oneAck.yaml')).toContain('The steps since 193.165 s now repeat');
 });

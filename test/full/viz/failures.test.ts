@@ -244,12 +244,12 @@ steps:
 
 it.each([
   [
-    'Here the bug acts. With the fix from here on: 2 steps down',
+    'Here the bug acts. If the bug were fixed at this moment, this would happen instead: "2 steps down',
     '{ servers: 2, variants: [no-step-down] }\nuntil: 372s',
     '{ at: 1s, restart: 1 }',
   ],
   [
-    "With the fix from 20.011 s on: 3 counts 2's ACK",
+    `If the bug were fixed at 20.011 s, this would happen instead: "3 counts 2's ACK`,
     '{ servers: 3, variants: [own-ack-at-proposal] }',
     `{ at: 10s, slowDisk: [1, 3], latency: 100ms }, { at: 20s, create: { path: /a, by: 1, data: '0' } },
       { at: 20.201s, kill: [1, 3] }, { at: 30s, settle: [1, 3] }`,

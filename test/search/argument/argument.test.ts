@@ -60,7 +60,7 @@ const CASES = [
   ['standalone.yaml', 'synced', 1, 'but 1 committed 0.2 at 1.00'],
   ['deleted-log-stays-open', 'synced', 3, '3 acknowledged 2.2 at 7.008 s, when 2.2 was in none of its files'],
   ['observer-loses-write', 'synced', 5, '5 acknowledged the history of leader 4'],
-  ['ack-outlives-log', 'kept', 3, 'leader 3 still counted its ACK after that'],
+  ['ack-outlives-log', 'kept', 3, 'leader 3 still counted its ACK for a commit at'],
   ['trunc-of-committed', 'kept', 3, '1 lost 1.2 from its disk at 2.027 s, when leader 3 made it truncate'],
   ['zookeeper-4409', 'kept', 1, '1 had 1.4 only in memory, and lost it'],
   ['reported.yaml', 'reported', 1, '1 reported only 1.1'],
@@ -72,6 +72,7 @@ const CASES = [
     '2 changed its vote from 2 (epoch 1, zxid 1.3) to 3 (epoch 1, zxid 0.0), by the server id',
   ],
   ['zookeeper-4643', 'history', 3, '3 stored epoch 3 without 2.2 on its disk'],
+  ['givenLogs.yaml', 'history', 2, '1.2 (/1.2 = 1.2) was committed before the run: 1 and 3 began with it'],
   ['snapshot.yaml', 'history', 5, '5 wrote snapshot 12.2 at 88.268 s, when it had not applied 11.2'],
   ['zookeeper-2099', 'synchronisation', 3, 'but its log lacked it'],
   ['leftOut.yaml', 'synchronisation', 2, 'leader 2 had 1.2, and left it out when it sent 1 a DIFF'],
@@ -88,12 +89,15 @@ const CASES = [
 describe('the false step', () => {
   it.each(CASES)('of %s is %s, at server %i', (name, step, server, said) => {
     const scenario = scenarioOf(name);
-    const { argument, explanation, seen } = inquire(scenario, given(playStory(scenario).failure), {
+    const inquiry = inquire(scenario, given(playStory(scenario).failure), {
       depth: 'causes',
     });
+    const { explanation, seen } = inquiry;
+    // The steps of violations have their own tests.
+    const argument = inquiry.argument.filter(({ stake }) => stake === undefined);
     const statements = statementsOf(argument);
-    expect(argument.map(({ fails }) => fails)).toEqual([...argument.slice(1).map(() => null), step]);
-    expect(argument.at(-1)?.servers[0]).toBe(server);
+    const first = argument.find(({ fails }) => fails !== null);
+    expect([first?.fails, first?.servers[0]]).toEqual([step, server]);
     expect(textsOf(statements).join(' ')).toContain(said);
     expectTrue(scenario, Math.max(...seen.map(({ atUs }) => atUs)), textsOf(statements));
     const timeline = explanation.lines.map(({ row }) => row);

@@ -148,8 +148,8 @@ function checksOn(rows) {
           where === (inFiles ? 'not yet synced' : inLog ? 'in a part of its log' : 'in none of its files')
         );
       }),
-    '<S> (?:lost|had) <Z>(?: from its disk)?( only in memory, and lost it)? <WHEN>(?:; leader <S> still counted its ACK after that)?':
-      (id, zxid, inMemory, text, leader) =>
+    '<S> (?:lost|had) <Z>(?: from its disk)?( only in memory, and lost it)? <WHEN>(?:; leader <S> still counted its ACK for a commit at <T>)?':
+      (id, zxid, inMemory, text, leader, time) =>
         when(
           id,
           text,
@@ -162,9 +162,13 @@ function checksOn(rows) {
                 before.isUp === false)) &&
             !(inMemory && rows.some((row) => row.i < i && row.after[id].log().includes(zxid))) &&
             (leader === undefined ||
-              of(leader, (row) => row.i > i && (row.data?.voters ?? row.data?.acks)?.includes(id)).length >
-                0),
+              some(leader, time, (row) => row.i > i && (row.data?.voters ?? row.data?.acks)?.includes(id))),
         ),
+    '<S> had <Z> in memory until it lost that copy, too, <WHEN>': (id, zxid, text) =>
+      when(id, text, (after) => !after.tree().includes(zxid)) &&
+      ever(id, (state) => state.all().includes(zxid)),
+    '<W> was committed before the run: <IDS> began with it on disk': (zxid, ids) =>
+      idsOf(String(ids)).every((id) => rows[0].after[id].durable().includes(zxid)),
     '<S> took <Z> for its last zxid as it began to lead at <T>, although its log had <Z>': (
       id,
       zxid,

@@ -31,12 +31,13 @@ export class RunDigest {
     this.rolling = rolling;
   }
 
-  /** @param identity - The canonical scenario. */
-  static open(seed: string, identity: unknown): RunDigest {
+  /** @param identity - The canonical scenario. @param salt - One word for each lane. */
+  static open(seed: string, identity: unknown, [saltA = 0, saltB = 0]: readonly number[] = []): RunDigest {
     const rolling = new Digest();
     rolling.text(seed);
     rolling.value(identity);
-    return new RunDigest(rolling);
+    const [laneA, laneB] = rolling.lanes();
+    return new RunDigest(new Digest(laneA ^ saltA, laneB ^ saltB));
   }
 
   /** Of a run that is compared with no other. */

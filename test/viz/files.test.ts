@@ -7,14 +7,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { openFile as openInputFile } from '../../cli/files/inputFile.ts';
 import { readTrace } from '../../cli/commands/diff/readTrace.ts';
-import {
-  readStory,
-  resolveScenario,
-  type Scenario,
-  ScenarioError,
-  storyNamed,
-  writeCapsule,
-} from '../../api/index.ts';
+import { resolveScenario, type Scenario, ScenarioError, storyNamed, writeCapsule } from '../../api/index.ts';
 import { storyToLink } from '../../scenarios/story/link/storyLink.ts';
 import { STORY_BYTES_MAX } from '../../scenarios/story/syntax/storyFile.ts';
 import { CAPSULE_BYTES_MAX } from '../../search/capsule/read.ts';
@@ -26,7 +19,7 @@ import { shellWords } from '../../scenarios/text/shellWords.ts';
 import { isMemoryLink, LINK_CHARACTERS_MAX, memoryLink } from '../../viz/trace/memoryLink.ts';
 import { fileName } from '../../viz/experiment/files/saving.ts';
 import { answerers } from '../../viz/worker/queries.ts';
-import { storyText, traceFile } from '../../viz/worker/exports.ts';
+import { traceFile } from '../../viz/worker/exports.ts';
 import { openFiles } from '../../viz/worker/openFiles.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
@@ -95,24 +88,6 @@ describe('the command line of a run', () => {
   });
 });
 
-describe('a story that is saved', () => {
-  it('is read again as the same run, with all that was done to it', async () => {
-    const text = storyText(changed);
-    expect(text).toContain('kill: 3');
-    expect(() => readStory(text)).not.toThrow();
-    expect(runOf(await openFile('fresh-five.yaml', bytesOf(text))).summary.digest).toBe(
-      runStory(changed).summary.digest,
-    );
-  });
-
-  it('of a failure is its story', async () => {
-    const opened = await openFile('half.zsim', bytesOf(writeCapsule(capsuleNamed('half-is-a-quorum'))));
-    expect(opened).toMatchObject({ source: { kind: 'capsule' }, isLinkable: true });
-    const text = storyText({ ...plain, source: opened.source });
-    expect(readStory(text).scenario.ensemble).toEqual(capsuleNamed('half-is-a-quorum').story.ensemble);
-  });
-});
-
 describe('a trace that is saved', () => {
   const executed = runStory(changed);
   const inFile = async (file: Blob, look: (path: string) => void): Promise<void> => {
@@ -159,6 +134,11 @@ describe('a file that is opened', () => {
     expect(opened).toEqual({ source: { kind: 'file', link: storyToLink(story) }, isLinkable: true });
   });
 
+  it('is a capsule, as a link', async () => {
+    const opened = await openFile('half.zsim', bytesOf(writeCapsule(capsuleNamed('half-is-a-quorum'))));
+    expect(opened).toMatchObject({ source: { kind: 'capsule' }, isLinkable: true });
+  });
+
   it('gives a story without a name its own, if it can be one', async () => {
     const { name: _name, ...nameless } = story;
     const nameOf = async (file: string): Promise<string> =>
@@ -188,6 +168,10 @@ describe('a file that is opened', () => {
   it.each([
     ['empty.yaml', '', 'empty.yaml:1:1: expected a story'],
     ['bad.yaml', 'zablab: 3\nensemble: {servers: 3}\nsteps:\n  - {at: 1s, kil: 3}\n', 'bad.yaml:4:14: '],
+    ['rol.yaml', 'zablab: 3\nensemble: {servers: 3}\nsteps:\n  - {at: 1s, rol: all}\n', '"roll"'],
+    ['each.yaml', 'zablab: 3\nforeach: leader\nensemble: {servers: 3}\nsteps: []\n', '"forEach"'],
+    ['cfg.yaml', 'zablab: 3\nensemble: {zooCfgFil: zoo.cfg}\nsteps: []\n', '"zooCfgFile"'],
+    ['named.yaml', 'zablab: 3\nensemble: {zooCfgFile: zoo.cfg}\nsteps: []\n', 'under the key zooCfg'],
     ['proto.json', '{"__proto__": {"polluted": 1}, "zablab": 3}', 'proto.json:1:2: '],
     ['deep.yaml', '['.repeat(20_000), 'deep.yaml:1:'],
     ['aliases.yaml', 'zablab: 3\na: &a [x,x,x,x]\nb: &b [*a,*a,*a,*a]\n', 'aliases.yaml:2:1: '],

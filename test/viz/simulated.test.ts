@@ -13,7 +13,7 @@ import { lessons } from '../../viz/learn/lessons.ts';
 import { readAddress } from '../../viz/state/address.ts';
 import { DEFAULT_STORY, ELECTION_STORY, requestIn } from '../../viz/state/requests.ts';
 import type { RunRequest } from '../../viz/trace/protocol.ts';
-import { storyText } from '../../viz/worker/exports.ts';
+import { savedStory } from '../../viz/worker/savedStory.ts';
 import { runStory, storyOfRequest } from '../../viz/worker/runStory.ts';
 import { addressOf } from '../../viz/learn/article/article.ts';
 
@@ -58,7 +58,9 @@ it.each([
   ['a run that the reader makes up', withFault('election'), '', false],
   ['the story of one bug', ofAddress('story=zookeeper-4882'), " with zablab's fixes of the other bugs", true],
 ])('%s says what it simulates, and so does the story that is saved from it', (_, request, fixes, fails) => {
-  for (const { summary } of [request, ofText(storyText(request))].map(runStory)) {
+  for (const { summary } of [request, ofText(savedStory(request, runStory(request).summary).text)].map(
+    runStory,
+  )) {
     expect(summary.simulated.en).toBe(`ZooKeeper ${DEFAULT_RELEASE}${fixes}`);
     expect(summary.simulated['zh-CN'].includes('含 zablab 的修复')).toBe(fixes !== '');
     expect(summary.breach !== null).toBe(fails);

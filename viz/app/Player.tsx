@@ -20,6 +20,7 @@ import { articleLink } from '../state/oneFile.ts';
 
 export const FailureCard = lazy(() => import('../bugs/FailureCard.tsx').then((file) => file.FailureCard));
 const Diagnosis = lazy(() => import('../experiment/files/LogRoles.tsx').then((file) => file.Diagnosis));
+const CaseChoice = lazy(() => import('../experiment/files/CaseChoice.tsx').then((file) => file.CaseChoice));
 const CurrentLadder = lazy(() => import('../experiment/Ladder.tsx').then((file) => file.CurrentLadder));
 const Changes = lazy(() => import('../experiment/Changes.tsx').then((file) => file.Changes));
 const FaultMenuButton = lazy(() =>
@@ -139,6 +140,7 @@ function Subject({ lab }: OfLab): JSX.Element | null {
         {asksFirst ? question : null}
       </div>
       <div class="aside">
+        {summary.cases === undefined ? null : <CaseChoice lab={lab} />}
         {lab.isFigure.value ? null : card}
         {isNumbers ? (
           <Numbers lab={lab} />

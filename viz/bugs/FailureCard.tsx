@@ -16,7 +16,7 @@ import { EvidenceTable, Trees } from './EvidenceTable.tsx';
 import { exhibitOf } from './museum/exhibitOf.ts';
 import { troubleOf } from '../trace/trouble.ts';
 import { playWithFix } from './withFix.ts';
-import { countedUntil, inBoth } from '../picture/quorumMarks.ts';
+import { quorumKeyAt } from '../picture/quorumKey.ts';
 import { isOwn } from '../../scenarios/run/failure.ts';
 
 interface Props extends OfLab {
@@ -98,20 +98,14 @@ function Evidence({ lab }: OfLab): JSX.Element {
 }
 
 function QuorumKey({ lab }: OfLab): JSX.Element {
-  const own = lab.words.value.rooms.museum;
-  const quorums = countedUntil(lab.shown.value?.i ?? 0, lab.explained.value);
-  const shared = inBoth(quorums);
+  const lines = quorumKeyAt(lab.shown.value?.i ?? 0, lab.explained.value, lab.words.value.rooms.museum);
   return (
     <ul class="quorumKey">
-      {quorums.map(
-        (one, at) =>
-          one && (
-            <li key={at} class={at === 0 ? 'first' : 'second'}>
-              {own.counted(one)}
-            </li>
-          ),
-      )}
-      {shared && <li class={shared.length === 0 ? 'none' : 'shared'}>{own.inBoth(shared)}</li>}
+      {lines.map(({ key, text }) => (
+        <li key={key} class={key}>
+          {text}
+        </li>
+      ))}
     </ul>
   );
 }

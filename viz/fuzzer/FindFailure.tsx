@@ -130,9 +130,9 @@ function statusOf(lab: Lab, { state, prediction, isRunning }: Search): string {
     ]);
   if (isChangedByHand(lab) || lab.progress.value !== null) return '';
   if (isRestored(lab)) return lab.replay.value?.summary.breach ? own.stillFails : own.restored;
-  const isRight = found.harms.some((harm) => harm === prediction);
-  const verdict = isRight ? own.right : prediction === 'none' ? own.wrong : own.other;
-  return prediction === '' ? own.found : verdict;
+  const named = lab.explained.value?.named;
+  if (prediction === '' || named === undefined) return own.found;
+  return named.includes(prediction) ? own.right : prediction === 'none' ? own.wrong : own.other;
 }
 
 function Repeat({ lab, found }: OfLab & { readonly found: FoundStory }): JSX.Element | null {

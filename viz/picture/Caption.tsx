@@ -2,12 +2,10 @@
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { moment } from '../../scenarios/text/format.ts';
 import { Terms } from '../parts/Terms.tsx';
-import type { Lab, Shown } from '../state/lab.ts';
+import type { Lab } from '../state/lab.ts';
 import { verbosity } from '../state/preferences.ts';
-import { withServers } from '../words/serverNames.ts';
-import { captionOf } from './caption/captionOf.ts';
+import { captionAt } from './caption/captionAt.ts';
 import { wordsIn } from './caption/fitted.ts';
 
 interface CaptionProps {
@@ -19,25 +17,18 @@ interface CaptionProps {
 export function Caption({ lab, isBeside = false }: CaptionProps): JSX.Element | null {
   const hasArrived = useComputed(() => lab.flown.value >= 1).value;
   const [shown, motion] = [lab.shown.value, lab.motion.value];
-  const { speech, layers } = lab;
-  const { oneAfterTheOther } = speech.value.words;
-  const caption =
-    motion === null || shown === null
-      ? null
-      : captionOf(motion, shown.replay.summary, speech.value, layers.value);
-  const length = wordsIn([caption?.action, caption?.outcome, caption?.warnings].flat().join(' '));
+  const { layers } = lab;
+  const texts = shown && captionAt(lab, shown, motion);
+  const length = motion && texts ? wordsIn([texts.action, texts.outcome, texts.warnings].join(' ')) : 0;
   useLayoutEffect(() => {
     if (!isBeside) lab.wordsShown.value = length;
   }, [lab, length, isBeside]);
-  if (shown === null) return null;
-  const outcome = hasArrived ? (caption?.outcome ?? []) : [];
-  const warnings = shown.i >= (motion?.parts[0].row ?? 0) ? (caption?.warnings ?? []) : [];
-  const sentences = (all: readonly string[]): string => oneAfterTheOther(all.map(capitalised));
+  if (shown === null || texts === null) return null;
+  const warnings = shown.i >= (motion?.parts[0].row ?? 0) ? texts.warnings : '';
   // A comparison can rest while a timeout runs down. What follows from it has not happened yet.
   const showsWaits = layers.value.has('clocks') || lab.screen.value === 'compare';
   const isWaiting = !hasArrived && showsWaits && motion !== null && motion.wait !== null;
   const hasTraffic = layers.value.has('traffic');
-  const role = motion?.parts[0].findings?.[0]?.role;
   return (
     // With all traffic, `Announcer` speaks.
     <div
@@ -45,36 +36,13 @@ export function Caption({ lab, isBeside = false }: CaptionProps): JSX.Element | 
       tabIndex={0}
       aria-live={hasTraffic || isBeside || verbosity.value.value === 'off' ? 'off' : 'polite'}
     >
-      <p id={isBeside ? undefined : 'action'} class={caption === null && !hasTraffic ? 'quiet' : ''}>
-        <Terms
-          lab={lab}
-          text={caption === null ? restingText(lab, shown) : sentences(isWaiting ? [] : caption.action)}
-        />
+      <p id={isBeside ? undefined : 'action'} class={motion === null && !hasTraffic ? 'quiet' : ''}>
+        <Terms lab={lab} text={isWaiting ? '' : texts.action} />
       </p>
       <p id={isBeside ? undefined : 'outcome'}>
-        <Terms lab={lab} text={sentences(outcome)} />
-        {warnings.length === 0 ? null : <b class={`bugActs ${role}`}>{oneAfterTheOther(warnings)}</b>}
+        <Terms lab={lab} text={hasArrived ? texts.outcome : ''} />
+        {warnings === '' ? null : <b class={`bugActs ${texts.role}`}>{warnings}</b>}
       </p>
     </div>
   );
-}
-
-/** A value such as `red`, and the name of a client, keep their case. */
-const capitalised = (text: string): string =>
-  text.replace(/^(?:client|votes)\b/, (word) => word.replace(/^./, (first) => first.toUpperCase()));
-
-function restingText(
-  { speech, layers, screen, staging, motions, isFigure }: Lab,
-  { replay, i }: Shown,
-): string {
-  const { words, tell } = speech.value;
-  const { ends, begins, tryIt, killIt } = words.rooms.captions;
-  if (layers.value.has('traffic')) {
-    const line = replay.store.linesAt(i).detail;
-    return line === null ? words.beforeAll : `${moment(line.atUs)} · ${withServers(tell, line)}`;
-  }
-  if (staging.value !== null) return '';
-  if (i < replay.lastRow && motions.value.length > 0) return begins;
-  if (layers.value.has('kill')) return killIt;
-  return screen.value === 'start' || (isFigure.value && layers.value.has('actions')) ? tryIt : ends;
 }

@@ -8,7 +8,7 @@ import type { Lab, Layers, Shown } from '../state/lab.ts';
 import { isProjector } from '../state/layout.ts';
 import { lessMotion } from '../state/lessMotion.ts';
 import { reportNotLoaded } from '../state/notLoaded.ts';
-import { captionOf, factsIn } from './caption/captionOf.ts';
+import { captionOf } from './caption/captionOf.ts';
 import { listenToCuts } from './cutGesture.ts';
 import { namedMarks, obstaclesIn, routesOf } from './namedMarks.ts';
 import { paintNamed } from './paintNamed.ts';
@@ -21,7 +21,8 @@ import { type Picture, pictureIn } from './painter.ts';
 import { sidesText } from './partition.ts';
 import './picture.css';
 import { layoutOf, type Seats, type Size, TEXT_SIZE } from './ring.ts';
-import { type SceneOptions, type Stage, stageOf, stillAt, type StillScene, timersAt } from './scene.ts';
+import { type SceneOptions, type Stage, stageOf, type StillScene, timersAt } from './scene.ts';
+import { factsNamedBy, sceneAt } from './sceneAt.ts';
 import { processNames } from './serverText.ts';
 import { Legend } from './Legend.tsx';
 import { showsQuiet } from '../state/panelRequests.ts';
@@ -145,21 +146,13 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
       () => reportNotLoaded(lab),
     );
   });
-  const facts = computed(() => namedFacts(lab).join());
+  const facts = computed(() => factsNamedBy(lab.motion.value, lab).join());
   const still = computed(() => {
     const [at, found] = [shown.value, staged.value];
     if (at === null || found === null || at.replay !== found.stage.replay) return null;
-    const harmed = harm.value?.harmedIn(found.stage, at.i, lab.explained.value);
-    return {
-      ...found,
-      at,
-      scene: stillAt(found.stage, at.i, {
-        ...options.value,
-        harmed,
-        explained: lab.isFailure.value ? lab.explained.value : null,
-        named: facts.value.split(','),
-      }),
-    };
+    const named = facts.value.split(',');
+    const scene = sceneAt(lab, { ...found, i: at.i }, { ...options.value, named }, harm.value);
+    return { ...found, at, scene };
   });
   let drawn: Stage | null = null;
   const stopDrawing = effect(() => {
@@ -193,11 +186,6 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
     svg.replaceChildren();
   };
 }
-
-const namedFacts = ({ motion, replay, speech, layers }: Lab): readonly string[] =>
-  motion.value === null || replay.value === null
-    ? []
-    : factsIn(captionOf(motion.value, replay.value.summary, speech.value, layers.value), speech.value);
 
 type Still = ReadonlySignal<{ readonly at: Shown; readonly stage: Stage; readonly scene: StillScene } | null>;
 

@@ -1,4 +1,5 @@
 /** A step as a picture that stands alone: the ensemble with the messages of the step, the logs beside it, and the caption below. */
+import { sum } from 'd3';
 import { zxidAsPair } from '../../model/zxid.ts';
 import { shortened } from '../../scenarios/run/logEntry.ts';
 import { colourOf } from '../look/palette.ts';
@@ -11,6 +12,7 @@ import type { Picture } from './painter.ts';
 import { paintNamed } from './paintNamed.ts';
 import { paintCells } from './paintPlates.ts';
 import type { Cell } from './cell.ts';
+import type { QuorumKeyLine } from './quorumKey.ts';
 import { type Frame, widthOf } from './ring.ts';
 import { type Stage, type StillScene, timersAt } from './scene.ts';
 
@@ -43,22 +45,44 @@ const note = (key: string, text: string, x: number, y: number, width: number, lo
   action: null,
 });
 
-/** @param logs - Null: the run has none. @returns The frame of it all, which is the same for each step. */
+interface Around {
+  readonly caption: string;
+  /** Null: the run has none. */
+  readonly logs: LogGrid | null;
+  readonly quorums?: readonly QuorumKeyLine[];
+  readonly words: CaptionWords;
+}
+
+/** @returns The frame of it all. It is the same for each step whose text has at most three lines. */
 export function drawAround(
   { layers }: Picture,
   frame: Frame,
-  {
-    caption,
-    logs,
-    words,
-  }: { readonly caption: string; readonly logs: LogGrid | null; readonly words: CaptionWords },
+  { caption, logs, quorums = [], words }: Around,
 ): Frame {
   const width = frame.width + (logs === null ? 0 : NAME + LOG_COLUMNS * COLUMN + 2 * MARGIN);
+  const key = keyCells(quorums, frame, width);
+  const above = frame.y + frame.height + (key.length === 0 ? 0 : LINE * 1.5);
   const lines = wrapped(caption, (width - 2 * MARGIN) / CAPTION_SCALE).map((line, at) =>
-    note(`line ${at}`, line, frame.x, frame.y + frame.height + LINE * (at + 1), width, 'said'),
+    note(`line ${at}`, line, frame.x, above + LINE * (at + 1), width, 'said'),
   );
-  paintCells(layers.around, () => [...lines, ...(logs === null ? [] : logCells(logs, frame, words))]);
-  return { ...frame, width, height: frame.height + LINE * (Math.max(3, lines.length) + 1) };
+  paintCells(layers.around, () => [...lines, ...key, ...(logs === null ? [] : logCells(logs, frame, words))]);
+  return { ...frame, width, height: above - frame.y + LINE * (Math.max(3, lines.length) + 1) };
+}
+
+/** In one line below the picture, each text in a frame that looks like its outline. */
+function keyCells(quorums: readonly QuorumKeyLine[], frame: Frame, width: number): readonly Cell[] {
+  const widths = quorums.map(({ text }) => widthOf(text) + 2 * MARGIN);
+  const left = frame.x + (width - sum(widths)) / 2;
+  return quorums.map(({ key, text }, at) =>
+    note(
+      key,
+      text,
+      left + sum(widths.slice(0, at)),
+      frame.y + frame.height + LINE,
+      (widths[at] ?? 0) - MARGIN / 2,
+      `outline ${key}`,
+    ),
+  );
 }
 
 function logCells({ columns, rows }: LogGrid, frame: Frame, words: CaptionWords): readonly Cell[] {

@@ -116,7 +116,12 @@ function* descending(set: ZxidRanges): Generator<Zxid> {
   for (const { from, to } of set.toReversed()) for (let zxid = to; zxid >= from; zxid--) yield zxid;
 }
 
-/** @returns Its epoch and last zxid: those of its vote while it looks for a leader, those on its disk until it has read that. */
+/**
+ * What every panel shows as the epoch and the last zxid of a server. The zxid is the one that the server would put into its vote. So it is
+ * 2.0 once a leader of epoch 2, or its SNAP, has set that, although no transaction has this zxid.
+ *
+ * @returns Those of its vote while it looks for a leader, those on its disk until it has read that.
+ */
 export function positionOf(server: ServerView): { readonly epoch: number; readonly zxid: Zxid } {
   const { isUp, round, isServing, state, vote, candidacy, facts } = server;
   const { memory, storedEpoch, log } = facts;
@@ -125,7 +130,7 @@ export function positionOf(server: ServerView): { readonly epoch: number; readon
     return { epoch: storedEpoch, zxid: Math.max(last, log.snapshot ?? 0) };
   // With a bug, a server can have the zxid of a transaction that it lacks, or have applied more than its zxid says.
   const waiting = holds(log.applied, last) ? 0 : last;
-  const own = counterOf(memory.lastProcessedZxid) > 0 ? Math.max(waiting, memory.lastProcessedZxid) : last;
+  const own = Math.max(waiting, memory.lastProcessedZxid);
   return {
     epoch: memory.currentEpoch,
     zxid: state === 'LOOKING' && vote !== null ? (candidacy?.vote?.zxid ?? own) : own,

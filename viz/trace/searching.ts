@@ -1,5 +1,4 @@
 /** What the page asks of a search for a failure, and what the worker reports. */
-import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 
 /** The bugs that the reader can choose from, and the harm that the search aims at. With any other bug, it ends at the first violation. */
 export const rules = [
@@ -24,7 +23,6 @@ export interface FoundStory {
   readonly link: string;
   /** As in `--set`: without the bug. */
   readonly fix: Readonly<Record<string, string>>;
-  readonly harms: readonly HarmName[];
 }
 
 export interface SearchState {

@@ -49,8 +49,8 @@ export const settingsInEnglish = {
   decides: {
     round: (p: { servers: readonly number[]; hasMoved: boolean }) =>
       `${names(p.servers)} ${p.hasMoved ? 'moved to a later round' : 'did not move to the highest round'}`,
-    peerEpoch: (p: VoteComparison) => `${p.best} has the latest epoch, so zxids and ids do not count`,
-    zxid: (p: VoteComparison) => `${p.best} has a newer zxid than ${names(p.behind)}, so ids do not count`,
+    peerEpoch: (p: VoteComparison) => `${p.best} beats ${names(p.behind)} by its epoch, whatever the zxids`,
+    zxid: (p: VoteComparison) => `${p.best} beats ${names(p.behind)} by its zxid, whatever the ids`,
     sid: (p: VoteComparison) =>
       `${names([...p.behind, p.best])} have the same epoch and zxid, so the largest id wins`,
   },
@@ -65,5 +65,6 @@ export const settingsInEnglish = {
     };
     return `${names(p.servers)} ${why[p.why]}, and had no part in the election`;
   },
-  notShown: (p: { count: number }) => `${p.count} more servers have worse votes`,
+  notShown: (p: { count: number }) =>
+    p.count === 1 ? '1 more server has a worse vote' : `${p.count} more servers have worse votes`,
 };

@@ -99,6 +99,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
         ? inEachLanguage((language) => harmWordsIn(language).names.outage)
         : null
       : inEachLanguage(titleIn),
+    named: isOwn ? (isOutage ? ['outage'] : []) : (harms ?? []).map(({ name, title }) => title ?? name),
     findings: [
       ...bugFindings(inquiry).filter(({ row }) => row < columns.length),
       { role: 'violation', row: breach.row, line, texts: isSaidByHarm ? [] : [damage.headline] },

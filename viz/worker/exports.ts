@@ -1,17 +1,12 @@
-/** What can be taken home: the story of a run as a file, and its trace. */
+/** The trace of a run as a file. */
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
-import { withReleaseAndBugs } from '../../scenarios/story/resolve/releaseAndBugs.ts';
-import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
 import type { RunRequest, TraceExport } from '../trace/protocol.ts';
 import { rowAt } from '../trace/rows.ts';
 import type { ExecutedRun } from './executeWith.ts';
-import { storyOfRequest } from './runStory.ts';
+import { storyToSave } from './savedStory.ts';
 import { BUILD, VERSION } from '../../scenarios/run/version.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
-
-/** @returns A story file, with the changes and interventions of the run in it. */
-export const storyText = (request: RunRequest): string => writeStory(storyOfRequest(request));
 
 /** Longer traces are cut: browsers lose what is much larger. */
 const TRACE_CHARACTERS_MAX = 100_000_000;
@@ -57,7 +52,7 @@ export function traceFile(
     endedAtMs: summary.endedAtUs / 1_000,
     trace: TRACE_VERSION,
     build: BUILD,
-    scenario: withReleaseAndBugs(storyOfRequest(request)),
+    scenario: storyToSave(request, summary),
     run: scenario.run,
   };
   return {

@@ -81,6 +81,9 @@ function withContrast(text: string, bug: BugLines, language: Language): string {
   return right === '' ? text : `${text}\n${right}`;
 }
 
+/** The list is in the order of time, but such a sentence makes sense only after the one before it. */
+const LEANS_ON_LAST = /^(?:Likewise|So|But)\b/;
+
 /** A step that names no event stands with the next one, and the false step with the one before it. */
 function argued(argument: Argument, { times }: Columns, last: number, language: Language): readonly Cause[] {
   let row = 0;
@@ -96,7 +99,14 @@ function argued(argument: Argument, { times }: Columns, last: number, language: 
       next ? Math.max(...next.rows) : row || last,
     );
     row = Math.max(row, cause.row);
-    return [cause, ...step.origins.map((origin) => causeOf('origin', origin, cause.row))];
+    const causes = [cause];
+    for (const origin of step.origins) {
+      const own = causeOf('origin', origin, cause.row);
+      const before = causes.at(-1) ?? cause;
+      const isEarly = LEANS_ON_LAST.test(origin.text.en) && own.row < before.row;
+      causes.push(isEarly ? { ...own, row: before.row, atUs: before.atUs } : own);
+    }
+    return causes;
   });
 }
 

@@ -11,9 +11,9 @@ import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTr
 import type { Opened } from '../trace/protocol.ts';
 import { LINK_CHARACTERS_MAX } from '../trace/memoryLink.ts';
 import { beginningOf } from './fileStream.ts';
-import { rememberCapsule, rememberStory } from './imports.ts';
+import { casesInLink, rememberCapsule, rememberStory, storyInLink } from './imports.ts';
 import { unlessThrown } from '../../sim/data/thrown.ts';
-import { namedAfterFile, storyToLink } from '../../scenarios/story/link/storyLink.ts';
+import { caseToLink, type LinkedCases, namedAfterFile } from '../../scenarios/story/link/storyLink.ts';
 import { readStoryWith } from '../../scenarios/story/syntax/readStory.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { isWritten } from '../../scenarios/story/shape/checkScenario.ts';
@@ -28,10 +28,7 @@ export async function openFile(file: File, kind: FileKind): Promise<Opened> {
   const { name } = file;
   switch (kind) {
     case 'story':
-      return opened(
-        name,
-        await storyToShow(asText(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge'))),
-      );
+      return openStory(name, asText(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge')));
     case 'capsule':
       return openCapsule(await whole(file, CAPSULE_BYTES_MAX, 'capsule.tooLarge'));
     case 'recording':
@@ -55,14 +52,23 @@ export async function openFile(file: File, kind: FileKind): Promise<Opened> {
 }
 
 /** The code for `roll`, `sites` and `forEach` is loaded only for a story that has them. */
-async function storyToShow(text: string): Promise<Scenario> {
+async function openStory(name: string, text: string): Promise<Opened> {
   const { story } = readStoryWith(text, (value) => {
     if (!isWritten(value)) resolveScenario(value as Scenario);
     return { story: value as Scenario };
   });
-  return withSteadyEnd(
-    isWritten(story) ? (await import('./writtenStory.ts')).caseToShow(text) : migrated(story),
-  );
+  if (!isWritten(story)) return opened(name, withSteadyEnd(migrated(story)));
+  const { story: plain, cases } = (await import('./writtenStory.ts')).caseToShow(text);
+  return opened(name, withSteadyEnd(plain), cases);
+}
+
+/** @param link - Of one case of a story. @throws ScenarioError if that story has no case of this name. */
+export async function openCase(link: string, name: string): Promise<Opened> {
+  const cases = casesInLink(link);
+  const found = cases && (await import('./writtenStory.ts')).otherCase(cases, name);
+  if (found === null) throw new ScenarioError([], { id: 'error.badLink', params: {} });
+  const { name: ofStory = '' } = storyInLink(link, { seed: null, settings: {}, interventions: [] }, {});
+  return opened(ofStory, withSteadyEnd(found.story), found.cases);
 }
 
 async function whole(
@@ -75,12 +81,12 @@ async function whole(
   throw new ScenarioError([], { id, params: { bytes: Math.max(bytes.length, file.size), bytesMax } });
 }
 
-function opened(name: string, scenario: Scenario): Opened {
+function opened(name: string, scenario: Scenario, cases: LinkedCases | null = null): Opened {
   // A page sees no path.
   const story = namedAfterFile(scenario, name.replace(/\.[^.]*$/, ''));
-  const link = linkOr(() => storyToLink(story));
+  const link = linkOr(() => caseToLink(story, cases));
   return {
-    source: { kind: 'file', link: rememberStory(story, link) },
+    source: { kind: 'file', link: rememberStory(story, link, cases) },
     isLinkable: link !== null,
   };
 }

@@ -14,10 +14,13 @@ type Answerers = {
 export const answerers: Answerers = {
   interventionPlace: async ({ request, us, events }) =>
     (await import('./runStory.ts')).interventionPlace(request, us, events),
-  opened: async ({ files }) => (await import('./openFiles.ts')).openFiles(files),
+  opened: async (asked) =>
+    'files' in asked
+      ? (await import('./openFiles.ts')).openFiles(asked.files)
+      : (await import('./openFile.ts')).openCase(asked.link, asked.name),
   exercise: async ({ name, changes }) =>
     (await import('../../scenarios/run/markExercise.ts')).conditionsMet(name, changes, changes.source),
-  story: async ({ request }) => (await import('./exports.ts')).storyText(request),
+  story: async ({ request, shown }) => (await import('./savedStory.ts')).savedStory(request, shown),
   inspected: async (asked, executed) => {
     const { inspect } = await import('./inspect/inspect.ts');
     if (executed?.summary.digest !== asked.digest) return null;

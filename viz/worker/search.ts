@@ -67,10 +67,8 @@ function subjectOf(name: string): Subject {
 
 function storyOf({ story, examined }: Found, bug: string): FoundStory {
   if (examined === null) throw new Error('the run that has failed does not fail again');
-  const { harms } = examined;
   return {
     link: storyToLink({ ...withoutClaims(story), name: 'fuzz' }),
     fix: { variants: (story.ensemble.variants ?? []).filter((name) => name !== bug).join() },
-    harms: (harms ?? []).map(({ name }) => name),
   };
 }

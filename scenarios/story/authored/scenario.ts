@@ -82,4 +82,6 @@ export interface Scenario {
   readonly expectAt?: Time;
   /** The end. By default the run continues until its servers no longer change. */
   readonly until?: Time;
+  /** Two numbers that change the digest, and nothing else. With them, a story that the page has saved without its expectations keeps its digest. */
+  readonly digestSalt?: readonly number[];
 }

@@ -2,7 +2,9 @@
 import { checkShape } from './checkShape.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { withCurrentNames } from '../oldNames.ts';
-import { scenarioShape } from './scenarioShape.ts';
+import { equalValues } from '../../../sim/data/equalValues.ts';
+import { caught } from '../../../sim/data/thrown.ts';
+import { fileShape, scenarioShape } from './scenarioShape.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { integer } from './shape.ts';
 import { clip } from '../syntax/time.ts';
@@ -20,9 +22,17 @@ export function checkScenario(value: unknown): Scenario {
   checkVersion(value);
   if (isWritten(value)) throw new ScenarioError([], { id: 'site.unread', params: {} });
   const story = withCurrentNames(value);
-  checkShape(scenarioShape, story, []);
+  const error = caught(ScenarioError, () => checkShape(scenarioShape, story, []));
+  if (error instanceof ScenarioError) throw withKeysOfFiles(error, story);
   // The shape is the table of this type; the tests hold the two together.
   return story as Scenario;
+}
+
+/** An unknown key may be a misspelt `roll`, `sites`, `forEach` or `zooCfgFile`, which no plain story has. */
+function withKeysOfFiles(error: ScenarioError, story: unknown): ScenarioError {
+  if (!error.atKey) return error;
+  const ofFile = caught(ScenarioError, () => checkShape(fileShape, story, []));
+  return ofFile instanceof ScenarioError && equalValues(ofFile.path, error.path) ? ofFile : error;
 }
 
 /** Whether it has words that `casesOf` replaces. */

@@ -63,6 +63,7 @@ export const scenarioShape = record(
     notSimulated: listOf(text(200), 0, 200),
     expectAt: timeAboveZero,
     until: timeAboveZero,
+    digestSalt: listOf(integer(0, 4_294_967_295), 2, 2),
   },
   ['zablab', 'ensemble', 'steps'],
 );
@@ -117,4 +118,14 @@ export const writtenStepShape: RecordShape = {
 export const writtenShape: RecordShape = {
   ...scenarioShape,
   keys: { ...scenarioShape.keys, steps: listOf(writtenStepShape, 0, STEPS_MAX) },
+};
+
+/** A story as a file may have it, with all the keys that its reader replaces. */
+export const fileShape: RecordShape = {
+  ...writtenShape,
+  keys: {
+    ...writtenShape.keys,
+    ...writtenKeys,
+    ensemble: { ...ensembleShape, keys: { ...ensembleShape.keys, zooCfgFile } },
+  },
 };

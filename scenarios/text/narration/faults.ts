@@ -300,12 +300,9 @@ export const faultsInEnglish = {
   'line.moved': (p: { process: Party }) =>
     `The host of ${who(p.process)} gets a new address; its old address no longer answers`,
   'line.settled': (p: { processes: readonly Party[]; apart: readonly Party[] }) => {
-    const isOne = p.processes.length === 1;
-    const apart =
-      p.apart.length === 0
-        ? ''
-        : `; ${isOne ? 'it stays' : 'they stay'} cut off from ${all(p.apart)} from now on`;
-    return `The faults of ${all(p.processes)} end here${apart}`;
+    if (p.apart.length === 0) return `The faults of ${all(p.processes)} end here`;
+    const sides = `${all(p.processes)} | ${all(p.apart)}`;
+    return `The network is partitioned for good: ${sides}; any other fault of ${all(p.processes)} ends`;
   },
   /** `sinceUs`: when the fault began that ends now; null if it begins. */
   'line.overlap': (p: {

@@ -1,14 +1,16 @@
 /** "Find a failure", without a browser. Its work is bounded in runs and attempts; `npm run bench -- --only view` has the time. */
 import { expect, it } from 'vitest';
 import { rules, type SearchState } from '../../../viz/trace/searching.ts';
+import { explainBreach } from '../../../viz/worker/explanation.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { search } from '../../../viz/worker/search.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 import { oneIn } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';
 
-const summaryOf = (link: string, settings = {}) =>
-  runStory({ source: { kind: 'file', link }, seed: null, settings, interventions: [] }).summary;
+const runOf = (link: string, settings = {}) =>
+  runStory({ source: { kind: 'file', link }, seed: null, settings, interventions: [] });
+const summaryOf = (link: string, settings = {}) => runOf(link, settings).summary;
 
 const cases = oneIn(
   10,
@@ -20,13 +22,18 @@ it.each(cases)(
   async ({ bug, find, seed }) => {
     const reported: SearchState[] = [];
     const { found, runs, shrinking } = await search({ bug, seed, runs: 100 }, (one) => reported.push(one));
-    const { link, harms, fix } = given(found);
-    expect(harms[0]).toBe(find);
+    const { link, fix } = given(found);
+    const executed = runOf(link);
+    const { named } = explainBreach(executed, given(executed.summary.breach));
+    // The title has other names for two leaders that have led in turn.
+    expect(find === 'split-brain' ? [find, 'lostData', 'epochTwice'] : [find]).toContain(
+      named.includes(find) ? find : named[0],
+    );
     expect(reported).toHaveLength(runs + given(shrinking).attempts);
     expect(reported.length).toBeLessThan(500);
     expect(shrinking?.steps).toBeLessThan(12);
     expect(summaryOf(link)).toMatchObject({ variants: [bug], breach: { isExpected: false } });
-    expect(summaryOf(link, fix)).toMatchObject({ variants: [], breach: null });
+    expect(summaryOf(link, fix)).toMatchObject({ variants: [], breach: null, verdict: { because: null } });
   },
 );
 

@@ -149,6 +149,8 @@ export const descriptions: Readonly<Record<string, string>> = {
   expectAt:
     'The time at which `expect` is checked. The default is `until`; without `until`, five seconds after the last step that has a time.',
   until: 'The time at which the run ends. By default the run continues until its servers no longer change.',
+  digestSalt:
+    'Changes the digest, and nothing else. With it, a changed story that the page has saved without its expectations keeps its digest.',
   'step.at': 'At this time.',
   'step.optional': 'A run can pass although this step never happens, or finds nothing to act on.',
   'step.error':

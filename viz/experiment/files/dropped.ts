@@ -1,14 +1,21 @@
-/** Opens files that were dropped on the page. */
+/** Opens what comes without the form: files that were dropped or pasted, and another case of a story. */
 import type { Lab } from '../../state/lab.ts';
 import { loadSpeech, mistakeText } from '../../words/speech.ts';
-import { opened, openFiles } from './openFile.ts';
+import { open, opened, openFiles, type OpenResult } from './openFile.ts';
 
-/** Reports the outcome in the notice, because no form is open. */
 export async function openDropped(lab: Lab, files: readonly File[]): Promise<void> {
   await openFiles(lab, files);
   const outcome = opened.peek();
-  if (outcome === null) return;
-  const { name } = outcome;
+  if (outcome !== null) await report(lab, outcome, outcome.name);
+}
+
+export async function openCase(lab: Lab, name: string): Promise<void> {
+  const { source } = lab.request.peek();
+  if (source.kind === 'file') await report(lab, await open(lab, { link: source.link, name }), name);
+}
+
+/** Reports the outcome in the notice, because no form is open. */
+async function report(lab: Lab, outcome: OpenResult, name: string): Promise<void> {
   const language = lab.language.peek();
   const own = (await loadSpeech(language, true)).words.rooms.files;
   if (outcome.kind === 'unreadable') lab.notice.value = own.unreadable({ name });

@@ -2,9 +2,9 @@
 import { signal } from '@preact/signals';
 import { readAddress, writeAddress } from '../../state/address.ts';
 import type { Lab } from '../../state/lab.ts';
-import type { Mistake } from '../../trace/protocol.ts';
+import type { Asked, Mistake } from '../../trace/protocol.ts';
 
-type OpenResult =
+export type OpenResult =
   | { readonly kind: 'opened'; readonly isLinkable: boolean; readonly isOtherRun?: boolean }
   | { readonly kind: 'wrong'; readonly mistake: Mistake }
   | { readonly kind: 'unreadable' };
@@ -20,15 +20,15 @@ export async function openFiles(lab: Lab, [first, ...others]: readonly File[]): 
   if (first === undefined) return;
   opened.value = null;
   const name = Array.from(first.name).slice(0, NAME_CHARACTERS_MAX).join('');
-  opened.value = { ...(await open(lab, [first, ...others])), name };
+  opened.value = { ...(await open(lab, { files: [first, ...others] })), name };
 }
 
-async function open(
+export async function open(
   { act, language, theme, notice, words }: Lab,
-  files: readonly [File, ...File[]],
+  asked: Asked<'opened'>,
 ): Promise<OpenResult> {
   notice.value = words.peek().computing;
-  const reply = await act.query('opened', { files });
+  const reply = await act.query('opened', asked);
   notice.value = null;
   // No mistake: a folder, or a file that has gone meanwhile.
   if ('mistake' in reply)

@@ -1,54 +1,66 @@
 /** The picture as an SVG or a PNG, and all steps of a run as a ZIP file for slides. */
+import { captionAt, type CaptionTexts } from '../../picture/caption/captionAt.ts';
 import { captionOf } from '../../picture/caption/captionOf.ts';
 import { harmedIn } from '../../picture/harmed.ts';
 import { pictureIn } from '../../picture/painter.ts';
 import sheet from '../../picture/picture.css?raw';
-import { plain, stageOf, stillAt } from '../../picture/scene.ts';
+import { quorumKeyAt } from '../../picture/quorumKey.ts';
+import { plain, stageOf } from '../../picture/scene.ts';
+import { factsNamedBy, sceneAt } from '../../picture/sceneAt.ts';
+import slideSheet from '../../picture/slide.css?raw';
 import { drawAround, drawStep, LOG_COLUMNS } from '../../picture/slide.ts';
 import { svgFile } from '../../picture/standalone.ts';
 import { movingAt, paintTraffic } from '../../picture/traffic.ts';
 import type { Lab } from '../../state/lab.ts';
-import { logGridOf, suspectsAt } from '../../trace/logGrid.ts';
-import type { Motion } from '../../trace/motions.ts';
+import { stepEnds } from '../../timeline/stepEnds.ts';
+import { type LogGrid, logGridOf, suspectsAt, zxidOfFailure } from '../../trace/logGrid.ts';
+import { type Motion, motionAt } from '../../trace/motions.ts';
 import type { Replay } from '../../trace/replay.ts';
 import { SERVER_MARK } from '../../words/serverNames.ts';
 
 const PNG_WIDTH = 1_920;
 
-/** @param said - For a row without a motion. */
-function svgAt(lab: Lab, replay: Replay, i: number, motion: Motion | null, said = ''): string {
-  const { summary, store } = replay;
+/** @param said - Takes the place of the caption. */
+function svgAt(lab: Lab, replay: Replay, i: number, motion: Motion | null, said?: string): string {
   const speech = lab.speech.peek();
-  const { rooms, oneAfterTheOther, picture: title } = speech.words;
-  const layers = new Set([...lab.layers.peek()].filter((name) => name !== 'actions'));
+  const { rooms, picture: title } = speech.words;
+  const layers = new Set([...lab.layers.peek()].filter((name) => name !== 'actions' && name !== 'kill'));
   const stage = stageOf(replay, rooms.cluster, layers);
-  const suspects = layers.has('plain') ? [] : suspectsAt(i, summary, lab.explained.peek());
-  const scene = stillAt(stage, i, { ...plain, harmed: harmedIn(stage, i, lab.explained.peek()) });
-  const caption = motion && captionOf(motion, summary, speech, layers);
+  const scene = sceneAt(lab, { stage, i }, { ...plain, named: factsNamedBy(motion, lab) }, { harmedIn });
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const picture = pictureIn(svg);
-  drawStep(
-    picture,
-    { stage, scene, i },
-    caption && { to: motion.to, messages: i > motion.to ? [] : caption.messages },
-  );
+  const isSent = motion !== null && i <= motion.to;
+  const step = isSent ? { ...motion, ...captionOf(motion, replay.summary, speech, layers) } : null;
+  drawStep(picture, { stage, scene, i }, step);
   if (motion === null && layers.has('traffic'))
     paintTraffic(picture, movingAt(stage, { i, us: lab.us.peek() }, plain));
-  const hasLogs =
-    layers.has('logs') && (summary.proposals.size > 0 || summary.members.some(({ zxid }) => zxid > 0));
-  const at = { state: store.stateAfter(i), i, proposals: summary.proposals };
-  const logs = hasLogs ? logGridOf(at, { columnsMax: LOG_COLUMNS, hasSessions: false, suspects }) : null;
-  const text =
-    caption === null
-      ? said
-      : oneAfterTheOther([...caption.action, ...caption.outcome]).replaceAll(SERVER_MARK, '');
+  const text = said ?? inOneText(captionAt(lab, { replay, i }, motion));
   const { x, y, width, height } = drawAround(picture, scene.frame, {
     caption: text,
-    logs,
+    logs: logsAt(lab, replay, i),
+    quorums: lab.isFailure.peek() ? quorumKeyAt(i, lab.explained.peek(), rooms.museum) : [],
     words: rooms.captions,
   });
   svg.setAttribute('viewBox', [x, y, width, height].map(Math.round).join(' '));
-  return svgFile(svg, { title: text || title, theme: 'light', sheets: [sheet] });
+  return svgFile(svg, { title: text || title, theme: 'light', sheets: [sheet, slideSheet] });
+}
+
+const inOneText = ({ action, outcome, warnings, role }: CaptionTexts): string =>
+  [action, outcome, warnings === '' || role === 'argument' ? warnings : `✗ ${warnings}`]
+    .filter((text) => text !== '')
+    .join(' ')
+    .replaceAll(SERVER_MARK, '');
+
+/** @returns Null if the run has no entries, or the screen shows none. */
+function logsAt(lab: Lab, { summary, store }: Replay, i: number): LogGrid | null {
+  const [layers, explained] = [lab.layers.peek(), lab.explained.peek()];
+  const hasEntries = summary.proposals.size > 0 || summary.members.some(({ zxid }) => zxid > 0);
+  if (!layers.has('logs') || !hasEntries) return null;
+  const marks = layers.has('plain')
+    ? { suspects: [] }
+    : { suspects: suspectsAt(i, summary, explained), about: zxidOfFailure(explained) };
+  const at = { state: store.stateAfter(i), i, proposals: summary.proposals };
+  return logGridOf(at, { columnsMax: LOG_COLUMNS, hasSessions: false, ...marks });
 }
 
 const svgBlob = (text: string): Blob => new Blob([text], { type: 'image/svg+xml' });
@@ -64,10 +76,9 @@ export function pictureFile(lab: Lab): Blob | null {
   // The workbench is saved as the leader is elected: then each server still has the data that was posed.
   const elected = lab.screen.peek() === 'election' ? (at.state.lastElection?.row ?? -1) : -1;
   const i = elected >= 0 && replay.store.has(elected) ? elected : at.i;
-  const said = document.querySelector(
-    lab.layers.peek().has('traffic') ? '#action' : '#headline',
-  )?.textContent;
-  return svgBlob(svgAt(lab, replay, i, null, said ?? ''));
+  // Where nothing happens, the caption only says what the reader can do.
+  const headline = document.querySelector('#headline')?.textContent ?? '';
+  return svgBlob(svgAt(lab, replay, i, null, lab.layers.peek().has('traffic') ? undefined : headline));
 }
 
 export async function pngOf(svg: Blob | null): Promise<Blob | null> {
@@ -91,19 +102,19 @@ export async function slidesFile(
   lab: Lab,
   progress: (step: number, steps: number) => void,
 ): Promise<Blob | null> {
-  const [replay, motions] = [lab.replay.peek(), lab.motions.peek()];
-  if (replay === null || motions.length === 0) return null;
+  const [replay, motions, ends] = [lab.replay.peek(), lab.motions.peek(), stepEnds(lab)];
+  if (replay === null || ends.length === 0) return null;
   const { zipSync, strToU8 } = await import('fflate');
   const files: Parameters<typeof zipSync>[0] = {};
-  for (const [index, motion] of motions.entries()) {
-    progress(index + 1, motions.length);
-    while (lab.replay.peek() === replay && !replay.store.has(motion.to)) {
-      lab.act.fetch(motion.to);
+  for (const [index, end] of ends.entries()) {
+    progress(index + 1, ends.length);
+    while (lab.replay.peek() === replay && !replay.store.has(end)) {
+      lab.act.fetch(end);
       await new Promise((later) => setTimeout(later, 20));
     }
     if (lab.replay.peek() !== replay) return null;
-    const name = String(index + 1).padStart(String(motions.length).length, '0');
-    const svg = svgAt(lab, replay, motion.to, motion);
+    const name = String(index + 1).padStart(String(ends.length).length, '0');
+    const svg = svgAt(lab, replay, end, motionAt(motions, end));
     const png = await pngOf(svgBlob(svg));
     files[`svg/${name}.svg`] = strToU8(svg);
     if (png !== null) files[`png/${name}.png`] = [new Uint8Array(await png.arrayBuffer()), { level: 0 }];

@@ -8,6 +8,7 @@ import { measureOf } from '../../trace/tally.ts';
 import { askedTerm } from '../../parts/Terms.tsx';
 import type { Term, termsInEnglish } from '../../words/terms.ts';
 import { chineseTerms } from '../../parts/zh-CN/Terms.ts';
+import { positionOf } from '../../trace/entries.ts';
 import { referenceAmong } from '../../trace/members.ts';
 import '../../parts/sheet.css';
 
@@ -78,17 +79,17 @@ export function TermSheet({ lab }: { readonly lab: Lab }): JSX.Element | null {
 
 /** @returns The value of what the word names, or nothing where there is no single one. */
 function nowText(term: Term, { state }: Shown, { now }: typeof termsInEnglish): string {
-  const memories = state.servers.flatMap(({ facts }) => facts.memory ?? []);
+  const positions = state.servers.filter(({ isUp }) => isUp).map(positionOf);
   switch (term) {
     case 'quorum': {
       const { needed, total, unit } = measureOf(referenceAmong(state.servers).quorum);
       return unit === 'voters' ? now.quorum({ needed, total }) : '';
     }
     case 'epoch':
-      return now.epoch({ epoch: Math.max(0, ...memories.map(({ currentEpoch }) => currentEpoch)) });
+      return now.epoch({ epoch: Math.max(0, ...positions.map(({ epoch }) => epoch)) });
     case 'zxid':
       return now.zxid({
-        zxid: zxidAsPair(Math.max(0, ...memories.map(({ lastProcessedZxid }) => lastProcessedZxid))),
+        zxid: zxidAsPair(Math.max(0, ...positions.map(({ zxid }) => zxid))),
       });
     case 'round':
       return now.round({ round: Math.max(0, ...state.servers.map(({ round }) => round)) });

@@ -7,7 +7,7 @@ import { moment } from '../../../scenarios/text/format.ts';
 import type { Layers } from '../../state/lab.ts';
 import { clientText } from '../../trace/clientText.ts';
 import { proposalAt } from '../../trace/entries.ts';
-import type { Happening } from '../../trace/happening.ts';
+import type { Finding, Happening } from '../../trace/happening.ts';
 import type { Motion } from '../../trace/motions.ts';
 import type { RunSummary } from '../../trace/protocol.ts';
 import { propertyLabel } from '../../words/propertyLabel.ts';
@@ -27,20 +27,29 @@ export function captionOf(
   const { kind, line, findings } = motion.parts[0];
   const caption = kind === 'line' && line === null ? NO_EVENT : eventCaption(motion, summary, speech, layers);
   if (findings === undefined) return caption;
-  const { violated, spelledOut, silentUntil } = speech.words.rooms.captions;
+  const { spelledOut, silentUntil } = speech.words.rooms.captions;
   const { breach } = summary;
-  const warnings = findings.flatMap(({ role, texts }) => [
-    ...texts.map((text) => spelledOut(speech.tell(text))),
-    ...(role === 'violation' && breach !== null
-      ? [violated(propertyLabel(breach.property, speech), moment(breach.atUs))]
-      : []),
-  ]);
+  const warnings = warningsOf(findings, summary, speech);
   if (line === null) return { ...caption, warnings };
   // A time limit that runs out has no row of its own.
   if (breach !== null && line.atUs < breach.atUs && findings[0]?.role === 'violation')
     return { ...caption, outcome: [silentUntil(moment(breach.atUs))], warnings };
   // The page's shorter sentence may lack the very number that is wrong.
   return { ...caption, action: [spelledOut(withServers(speech.tell, line))], outcome: [], warnings };
+}
+
+export function warningsOf(
+  findings: readonly Finding[],
+  { breach }: Pick<RunSummary, 'breach'>,
+  speech: Speech,
+): readonly string[] {
+  const { violated, spelledOut } = speech.words.rooms.captions;
+  return findings.flatMap(({ role, texts }) => [
+    ...texts.map((text) => spelledOut(speech.tell(text))),
+    ...(role === 'violation' && breach !== null
+      ? [violated(propertyLabel(breach.property, speech), moment(breach.atUs))]
+      : []),
+  ]);
 }
 
 const NO_EVENT: Caption = { action: [], outcome: [], messages: [] };

@@ -9,6 +9,7 @@ import { timerShown } from '../../picture/timerMarks.ts';
 import type { Shown } from '../../state/lab.ts';
 import type { Speech } from '../../words/speech.ts';
 import type { ClientView, Operation } from '../../trace/clientView.ts';
+import { positionOf } from '../../trace/entries.ts';
 import { isAtStop } from '../../trace/flights.ts';
 import { isCut } from '../../trace/networkState.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../../trace/serverView.ts';
@@ -40,6 +41,7 @@ export function serverRow(
 ): ServerRow {
   const { id, isUp, isServing, isStandalone, state, supporters, facts } = server;
   const { memory, disk } = facts;
+  const { epoch, zxid } = positionOf(server);
   const isWaiting = isUp && !isServing && (state !== 'LOOKING' || isStandalone);
   return {
     id,
@@ -48,8 +50,8 @@ export function serverRow(
     leads: id === leader && supporters !== null,
     state: stateText(server, words),
     phase: phaseText(server, words),
-    epoch: memory === null ? '' : epochText(memory, words),
-    zxid: memory === null ? '' : zxidAsPair(memory.lastProcessedZxid),
+    epoch: epochText(epoch, memory?.acceptedEpoch ?? epoch, words),
+    zxid: zxidAsPair(zxid),
     vote: voteText(server),
     waits: waitText(timerShown(server.timers), nowUs, words),
     disk: disk.map((trouble) => words.disks[trouble]).join(words.rooms.servers.comma),
@@ -78,13 +80,8 @@ function phaseText(
   return `${words.phaseNames[phase]}${follows}`;
 }
 
-const epochText = (
-  { currentEpoch, acceptedEpoch }: { readonly currentEpoch: number; readonly acceptedEpoch: number },
-  words: Words,
-): string =>
-  acceptedEpoch === currentEpoch
-    ? String(currentEpoch)
-    : words.rooms.servers.epochPromised({ current: currentEpoch, accepted: acceptedEpoch });
+const epochText = (current: number, accepted: number, words: Words): string =>
+  accepted === current ? String(current) : words.rooms.servers.epochPromised({ current, accepted });
 
 function voteText(server: ServerView): string {
   const vote = ballotCastBy(server);

@@ -5,11 +5,15 @@ import type { filesInEnglish } from '../files.ts';
 export const filesInChinese: typeof filesInEnglish = {
   open: '打开文件',
   chooseFile: '故事、胶囊、录制文件、轨迹或服务器日志',
-  openHelp: '也可以把文件拖到页面上。文件不会上传。',
+  openHelp: '也可以把文件拖到页面上，或直接粘贴故事。内容不会上传。',
   opened: ({ name }) => `已打开 ${name}。`,
   openedOtherRun: ({ name }) =>
     `已打开 ${name}。这份轨迹由另一个版本的 zablab 写出，本版本运行其中的故事会得到不同的结果。`,
   openedInMemory: ({ name }) => `已打开 ${name}。它太大，放不进链接，关闭页面后就会丢失。`,
+  cases: ({ count, failed, open }) =>
+    `这个故事有 ${count} 种情形${failed + open === 0 ? '，全部通过' : ''}${failed === 0 ? '' : `；${failed} 种失败`}${open === 0 ? '' : `；${open} 种没有结论`}。当前显示：`,
+  storyCase: (label, verdict) =>
+    `${label}（${{ passed: '通过', failed: '失败', noVerdict: '没有结论' }[verdict]}）`,
   unreadable: ({ name }) => `${name} 无法读取。`,
   fromLogs: '日志显示了什么',
   clock: ({ time }) => `日志中此刻是 ${time}。`,
@@ -35,6 +39,9 @@ export const filesInChinese: typeof filesInEnglish = {
   working: '正在处理 …',
   failed: '没有可以保存的内容。',
   saved: ({ name }) => `已保存为 ${name}。`,
+  passes: '这个故事通过了。',
+  fails: '这个故事失败了。',
+  otherRun: '它的运行与当前显示的不同；只有胶囊才能重现当前的运行。',
   savedRows: ({ rows }) => `已保存：${grouped(rows)} 个轨迹条目。`,
   savedFirstRows: ({ rows }) =>
     `已保存前 ${grouped(rows)} 个轨迹条目。完整的轨迹对浏览器来说太大：请用命令行加 --trace。`,

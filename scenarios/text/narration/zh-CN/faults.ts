@@ -231,8 +231,8 @@ export const faultsInChinese: Translation<typeof faultsInEnglish> = {
   },
   'line.moved': (p) => `${server(p.process)} 的主机换了新地址；旧地址不再应答`,
   'line.settled': (p) => {
-    const apart = p.apart.length === 0 ? '' : `；仍与 ${all(p.apart)} 断开`;
-    return `${all(p.processes)} 现有的故障到此为止${apart}`;
+    if (p.apart.length === 0) return `${all(p.processes)} 现有的故障到此为止`;
+    return `网络从此分区：${all(p.processes)} | ${all(p.apart)}；${all(p.processes)} 的其他故障（如有）到此为止`;
   },
   'line.overlap': (p) =>
     p.sinceUs === null

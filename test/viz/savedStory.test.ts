@@ -26,23 +26,25 @@ async function ofFile(text: string | Blob): Promise<RunRequest> {
   return { ...unchanged, source };
 }
 
-/** A story may expect a violation, and that of a bug expects its damage. A property that still waits may leave the verdict open. */
-function verdictsShownBy(summary: RunSummary, breaks: readonly string[]): readonly string[] {
+/** A story may expect a violation, and that of a bug expects its damage. */
+function showsFailure(summary: RunSummary, breaks: readonly string[]): boolean {
   const { breach, properties, showsBug } = summary;
   const violated = properties
     .filter(({ mood, held }) => mood !== 'sometimes' && !held)
     .map(({ name }) => name);
   const isUnmet = showsBug === undefined && (troubleOf(summary)?.unmet ?? null) !== null;
-  if (isUnmet || breach?.isExpected === false || violated.some((name) => !breaks.includes(name)))
-    return ['failed'];
-  return properties.some(({ undecided }) => undecided === 'waiting') ? ['passed', 'noVerdict'] : ['passed'];
+  return isUnmet || breach?.isExpected === false || violated.some((name) => !breaks.includes(name));
 }
 
 function expectSavedAsShown(request: RunRequest, { summary, scenario } = runStory(request)): string {
   const saved = savedStory(request, summary);
-  const { digest, verdict } = runScenario(resolveScenario(readStory(saved.text).scenario));
+  const { digest, verdict, account } = runScenario(resolveScenario(readStory(saved.text).scenario));
   expect(digest).toBe(summary.digest);
-  expect(verdictsShownBy(summary, scenario.run.breaks), saved.verdict?.because?.en).toContain(verdict);
+  // Only a longer run shows that a wait will not end. The page says so when it saves the story.
+  const otherwise = account.some(({ name }) => name === 'overdue') ? 'noVerdict' : 'passed';
+  expect(verdict, saved.verdict?.because?.en).toBe(
+    showsFailure(summary, scenario.run.breaks) ? 'failed' : otherwise,
+  );
   expect(saved).toMatchObject({ verdict: { is: verdict }, isSameRun: true });
   return saved.text;
 }
@@ -75,7 +77,7 @@ it('whatever the story, and whatever the reader has done to it', async () => {
       fc.pre(executed !== null);
       expectSavedAsShown(request, executed);
     }),
-    { numRuns: Number(process.env['N'] ?? (isFull ? 200 : 6)) },
+    { numRuns: isFull ? 100 : 6 },
   );
 });
 

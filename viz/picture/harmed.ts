@@ -20,6 +20,7 @@ export function harmedIn(
   return new Map(
     rows.flatMap(({ server, cells: [cell] }) => {
       if (column === undefined || cell?.isMarked !== true) return [];
+      if (cell.isOnlyInMemory) return [[server, words.onlyInMemory] as const];
       const what = (cell.proposal ?? column.proposal)?.label || zxidAsPair(column.zxid);
       return [[server, isHeld(cell.standing) ? `✗ ${what}` : words.lacks(what)] as const];
     }),

@@ -180,6 +180,7 @@ function markIn(
   const places = suspects.flatMap(({ servers, zxid }) =>
     [...(zxid === null ? [] : [zxid]), ...zxids].map((one) => ({ servers, zxid: one })),
   );
+  const leaders = state.servers.filter((server) => server.state === 'LEADING').map(({ id }) => id);
   for (const { servers, zxid } of places) {
     const all = standings.get(zxid) ?? [];
     const holders = state.servers.filter((_, place) => isHeld(all[place] ?? null)).map(({ id }) => id);
@@ -195,13 +196,15 @@ function markIn(
     // A leader that gave a zxid twice has logged both transactions, and keeps the first.
     if (isLost && lacking.length === 0 && proposalAt(at, zxid)?.earlier)
       return { zxid, servers: servers.slice(0, 1), isReplaced: true };
-    if (lacking.length > 0 && (lacking.length < servers.length || isLost))
-      return { zxid, servers: isDue ? lacking : servers.filter((id) => holders.includes(id)) };
+    // A leader is right to have what it has proposed.
+    const wrong = isDue ? lacking : servers.filter((id) => holders.includes(id) && !leaders.includes(id));
+    if (wrong.length > 0 && lacking.length > 0 && (lacking.length < servers.length || isLost))
+      return { zxid, servers: wrong };
   }
   // Equal logs can still differ in what is on disk.
   for (const { servers, zxid } of suspects.filter(({ isAboutLoss }) => isAboutLoss === true)) {
     // The first is at fault: it has reported the entry as stored. A leader has done so for the others, too.
-    const isLeader = state.servers.some(({ id, state: own }) => id === servers[0] && own === 'LEADING');
+    const isLeader = leaders.some((id) => id === servers[0]);
     const lacking = state.servers.filter(
       ({ id, facts: { log } }) =>
         (isLeader || id === servers[0]) &&
@@ -232,10 +235,11 @@ export function suspectsAt(i: number, summary: RunSummary, explained: Explained 
   if (row === null || i < row) return [];
   const all = { servers: summary.cast.servers.map(({ id }) => id), zxid: null };
   if (explained === null) return summary.breach === null && summary.showsBug === true ? [all] : [];
-  const { harm, damage } = explained;
+  const { places, damage } = explained;
   const { servers, marked } = damage.focus;
   return [
-    ...(harm === null || i < harm.row ? [] : [harm]),
+    // The caption is about the latest harm.
+    ...places.filter((place) => place.row <= i).toSorted((a, b) => b.row - a.row),
     // The argument does not name the violation, whose marks would point elsewhere.
     ...(damage.isInLogs && !explained.causes.en.some(({ kind }) => kind === 'broken')
       ? [{ servers, zxid: marked?.zxid ?? null, isAboutLoss: damage.harm === 'lost' }]

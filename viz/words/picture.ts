@@ -54,6 +54,7 @@ export const clusterInEnglish = {
     p.hasQuorum ? 'quorum' : 'no quorum',
   ],
   quorum: 'quorum',
+  onlyInMemory: '✗ not on disk',
   lacks: (entry: string) => `✗ no ${entry}`,
   noVote: 'no vote',
   quorums: {

@@ -118,6 +118,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
     },
     harms: others,
     harm: isBuiltIn(failure) ? (places[0] ?? null) : null,
+    places: isBuiltIn(failure) ? places.filter((place) => place !== null) : [],
     fix: fix && (story === undefined ? { ...fix, settings: {} } : triedFix(story, failure, fix)),
     reason:
       faults.length > 0

@@ -76,6 +76,8 @@ function withoutIdleClaims(story: Scenario, account: Account): Scenario {
     steps: story.steps.map((step, index) => (isIdle(step, index) ? asOptional(step) : step)),
     breaks: breaks.length === 0 ? undefined : breaks,
   });
+  // An expected violation has excused more than itself.
+  if (gone.length > 0) return withoutIdleClaims(meant, played(meant).account ?? []);
   return account.some(isWithoutService) ? expectingNoService(meant) : meant;
 }
 

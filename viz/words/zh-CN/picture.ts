@@ -47,6 +47,7 @@ export const clusterInChinese: typeof clusterInEnglish = {
     hasQuorum ? '够法定人数' : '不够法定人数',
   ],
   quorum: '法定人数',
+  onlyInMemory: '✗ 未写盘',
   lacks: (entry) => `✗ 缺 ${entry}`,
   noVote: '无票',
   quorums: {

@@ -46,7 +46,7 @@ it('opens at the case that fails, and lists all with their verdicts', async () =
 it('each case is the run of the terminal, also for a page that has only the link', async () => {
   // Another text of the same link, which the worker has not seen.
   const link = `${await opened()} `;
-  for (const { name, story } of casesOf(readStory(TEXT).scenario).cases) {
+  for (const { name, story } of casesOf(readStory(TEXT).scenario)) {
     const { digest, verdict } = runScenario(resolveScenario(story));
     const chosen = linkOf(await answerers.opened({ link, name }, null));
     expect(summaryOf(`${chosen} `)).toMatchObject({

@@ -74,6 +74,24 @@ it('shows each server its own entry where two leaders have used one zxid, and ma
   ]);
 });
 
+it('of two leaders, marks the one that lacks a committed write, and never the one that has proposed it', () => {
+  const { store, summary, lastRow } = replayOfRun(
+    runStory({
+      source: { kind: 'story', name: 'half-is-a-quorum' },
+      seed: null,
+      settings: {},
+      interventions: ['1s write 2 /colour=red'],
+    }),
+  );
+  const marked = Array.from({ length: lastRow + 1 }, (_, i) => {
+    const at = { state: store.stateAfter(i), i, proposals: summary.proposals };
+    const suspects = [{ servers: [2, 4], zxid: null }];
+    const { rows } = logGridOf(at, { columnsMax: 1, hasSessions: false, suspects });
+    return rows.flatMap(({ server, cells: [cell] }) => (cell?.isMarked ? server : []));
+  });
+  expect(new Set(marked.flat())).toEqual(new Set([4]));
+});
+
 it('with two columns, keeps the place where the logs had parted, and the newest entry', () => {
   const { store, summary, lastRow: i } = replayOfStory('resync-diff');
   const at = { state: store.stateAfter(i), i, proposals: summary.proposals };

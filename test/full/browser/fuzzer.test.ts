@@ -31,6 +31,7 @@ it('plays what it finds, also with the rule restored; link and command give the 
     await press(page, 'Restore the rule');
     // If the story writes while neither half has a leader, that write is never done, and there is no verdict.
     await repeats(/no property is violated/, [0, 3]);
+    expect(await page.locator('.notice').isHidden()).toBe(true);
     await page.getByText('Link and command').click();
     await prepare(page);
     expect(await violationsHere(page)).toEqual([]);
@@ -39,6 +40,20 @@ it('plays what it finds, also with the rule restored; link and command give the 
       await follow(page, new URL(link).hash);
       expect(await digestOn(page)).toBe(digest);
     }
+  });
+});
+
+it('a prediction is right only if the title has its harm', async () => {
+  await opener.onPage(FIGURE, async (page) => {
+    await page.getByLabel('Switch off').selectOption('epoch-is-round');
+    await page.getByLabel('I predict').selectOption('split-brain');
+    await press(page, 'Find a failure');
+    const verdict = page.locator('.fuzzer').getByText(/predicted/);
+    await verdict.waitFor({ timeout: 120_000 });
+    const title = await page.locator('#breachTitle[aria-busy="false"]').textContent();
+    expect((await verdict.textContent()) === 'You predicted this harm.').toBe(
+      /split brain/i.test(title ?? ''),
+    );
   });
 });
 

@@ -40,5 +40,5 @@ it('few runs have busy clients, and they begin in the longest time without a fau
   const busy = busyWith([900, 1_500, 4_000]);
   expect(busy.length).toBeGreaterThan(30);
   expect(busy.length).toBeLessThan(70);
-  for (const { steps } of busy) expect(steps[0]).toMatchObject({ at: '1500ms' });
+  for (const { steps } of busy) expect(steps[0]).toMatchObject({ at: '1.5s' });
 });

@@ -3,9 +3,10 @@
  * one way, nothing imports `test`, no cycles. Exits 1 and names the files where a rule is broken, and also when
  * the cruiser has not seen every source file, because a check of nothing must not pass.
  */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 import { cruise, type IForbiddenRuleType } from 'dependency-cruiser';
+import { sharedCodeIn } from './sharedCode.ts';
 
 /** The folders that need neither Node nor a browser, lowest first. Each may import only those before it. */
 const portable = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api'];
@@ -159,15 +160,6 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: '^model/properties/reference/' },
     to: { pathNot: '^(model/properties/reference|sim/data)/', dependencyTypesNot: ['type-only'] },
   },
-  {
-    name: 'properties count quorums with reference/quorums.ts',
-    severity: 'error',
-    from: { path: '^model/properties/' },
-    to: {
-      path: '^model/(configuration/quorum\\.ts|server/roles/reconfigState\\.ts|protocol/(election|leading)/)',
-      dependencyTypesNot: ['type-only'],
-    },
-  },
   // Types too: files that import each other's types load one by one, but no reader can understand one without the other.
   { name: 'no cycles', severity: 'error', from: {}, to: { circular: true, viaOnly: { pathNot: '/zh-CN/' } } },
   // But a translation has the type of its original, which may import it.
@@ -228,12 +220,14 @@ const { modules, summary } = result.output;
 const seen = new Set(modules.map((module) => module.source));
 const onDisk = folders.flatMap(sourceFiles);
 const unseen = onDisk.filter((path) => !seen.has(path));
+const shared = onDisk.flatMap((path) => sharedCodeIn(path, readFileSync(path, 'utf8')));
 
+for (const line of shared) console.error(line);
 for (const { rule, from, to } of summary.violations) console.error(`${from} -> ${to}: ${rule.name}`);
 for (const path of unseen) console.error(`${path}: the cruiser did not see this file`);
 if (onDisk.length === 0) console.error('no source files here: nothing was checked');
 
-const red = summary.violations.length + unseen.length > 0 || onDisk.length === 0;
+const red = summary.violations.length + shared.length + unseen.length > 0 || onDisk.length === 0;
 if (!red)
   console.log(`import rules hold: ${onDisk.length} files, ${summary.totalDependenciesCruised ?? 0} imports`);
 process.exitCode = red ? 1 : 0;

@@ -1,6 +1,6 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
-import { bugToKeep } from '../../search/damage/mistake.ts';
+import { keepingBug } from '../../search/damage/mistake.ts';
 import type { Shrunk } from '../../search/shrink/shrink.ts';
 import { probeNames } from '../../search/tally.ts';
 import { fuzzLoop } from '../../search/fuzzLoop.ts';
@@ -46,11 +46,11 @@ export async function shrinkFailure(
 ): Promise<Shrunk | null> {
   const { options, drawn, property, find, attemptsMax, stop, sharedProgress } = task;
   // The user has seen a report on a plain story, and expects the same bug in the short one.
-  const bug = options === null ? bugToKeep(resolveScenario(drawn.story).run, property) : undefined;
+  const sameBug = options === null && keepingBug(resolveScenario(drawn.story).run, property);
   return await subject.shrink(drawn, property, {
     attemptsMax,
     ...(find && { find }),
-    ...(bug !== undefined && { bug }),
+    ...sameBug,
     isOver: () => isStopped(stop),
     onProgress: (progress) => writeProgress(sharedProgress, progress),
   });

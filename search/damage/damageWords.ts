@@ -77,7 +77,8 @@ export const damageInEnglish = {
     `ZooKeeper relies on disks to keep what they have synced, but in this story a disk loses synced data (${verbs.join(', ')}). This is not a bug.`,
   wrongStep: (p: Readonly<Record<'verb' | 'key' | 'value' | 'safer', string>>) =>
     `The wrong step is the ${p.verb} with "${p.key}: ${p.value}". With "${p.key}: ${p.safer}", the same story passes.`,
-  alsoNeeds: (bugs: readonly string[]) => `To fail as shown, the story also needs ${list(bugs, 'en')}.`,
+  alsoNeeds: (bugs: readonly string[]) =>
+    `To fail as shown, the story also needs ${list(bugs, 'en')} to be unfixed.`,
   damagesFiles: (servers: readonly number[]) =>
     `The story damages the files of ${list(servers, 'en')}, and ZooKeeper does not repair them. This is not a bug. Bring one server back before the next loses its files.`,
   stopsTooEarly: (isEnabled: boolean) =>

@@ -13,7 +13,6 @@ import {
   forBlame,
   knownOf,
   namesOf,
-  needsBug,
   verbsBehind,
   withFixOf,
 } from '../../scenarios/run/knownBug.ts';
@@ -139,12 +138,22 @@ export function withNeededBugs(
   return budget.events > 0 && areEnough(alsoNeeded) ? { ...mistake, alsoNeeded } : mistake;
 }
 
-/** @returns For a shrinker: the bug behind a violation. A shorter story may violate the same property through another. */
-export function bugToKeep(run: RunDescription, property: string): string | undefined {
-  if (fixesIn(run).length + variantsIn(run).length < 2) return undefined;
-  const mistake = mistakeBehind(run, property);
-  const effects = { names: [property], atUs: run.untilUs };
-  return mistake === null ? undefined : namesIn(mistake).find((name) => needsBug(name, run, effects));
+/** @returns What makes a shrinker keep the bug behind a violation. A shorter story may violate the same property through another. */
+export function keepingBug(
+  run: RunDescription,
+  property: string,
+): { accepts?: (shorter: RunDescription, failure: Failure) => boolean } {
+  const mistake = fixesIn(run).length + variantsIn(run).length < 2 ? null : mistakeBehind(run, property);
+  if (mistake === null) return {};
+  return {
+    accepts(shorter, { atUs }) {
+      const effects = { names: [property], atUs };
+      const method = { replay: showing(effects), budget: budgetOfBlame() };
+      return (
+        experiment(withGrace(shorter, effects), (story) => withoutMistake(mistake, story), method) === 'gone'
+      );
+    },
+  };
 }
 
 /** @returns The variants and open bugs behind the first violation of a run. One that is known to violate its property comes first. */

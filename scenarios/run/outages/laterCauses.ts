@@ -1,4 +1,5 @@
 /** An outage may begin for one reason, and go on for another: a leader that waits for its followers is killed. */
+import type { Server } from '../../../model/index.ts';
 import type { ProcessId, SeenObservation } from '../../../sim/index.ts';
 import type { LaterCause } from '../../text/outages.ts';
 import type { ZabStates } from '../serverFacts.ts';
@@ -7,6 +8,17 @@ export const ENDS: readonly string[] = ['kill', 'powerOff', 'exit'];
 
 /** More do not fit in a sentence. */
 const LATER_MAX = 3;
+
+/** The row of a fault comes before the row of the server that it stops, so that server still counts. */
+export const leadingAfter = (
+  before: readonly ProcessId[],
+  { kind }: SeenObservation,
+  running: readonly Readonly<Server>[],
+  states: ZabStates,
+): readonly ProcessId[] =>
+  kind === 'fault'
+    ? before.filter((id) => !states.isPaused(id))
+    : running.flatMap(({ id, role }) => (role.kind === 'leading' ? id : []));
 
 /** @param leading - The servers that were leading before this row. */
 export function withLaterCauses<

@@ -29,7 +29,7 @@ import {
   runningAt,
   writableLeader,
 } from './service.ts';
-import { ENDS, withLaterCauses } from './laterCauses.ts';
+import { ENDS, leadingAfter, withLaterCauses } from './laterCauses.ts';
 import { SERVICE_WATCHES } from './serviceWatches.ts';
 
 /** A time in which no write could succeed. */
@@ -162,7 +162,7 @@ export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>
     noteOutage(watch, seen, running, states);
     noteBeginning(watch, seen, running, states);
     if (watch.open !== null) watch.open = withLaterCauses(watch.open, watch.leading, seen, states);
-    watch.leading = running.flatMap(({ id, role }) => (role.kind === 'leading' ? id : []));
+    watch.leading = leadingAfter(watch.leading, seen, running, states);
     noteRivals(watch, seen.atUs, running);
     return null;
   },

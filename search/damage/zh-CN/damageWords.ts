@@ -59,7 +59,7 @@ export const damageInChinese: typeof damageInEnglish = {
     `ZooKeeper 依赖磁盘保住已同步的数据，而这个故事使磁盘丢失了已同步的数据（${verbs.join('、')}）。这不是缺陷。`,
   wrongStep: (p) =>
     `出错的步骤是带有 “${p.key}: ${p.value}” 的 ${p.verb}。改为 “${p.key}: ${p.safer}” 后，同一个故事可以通过。`,
-  alsoNeeds: (bugs) => `要像这样失败，故事还需要 ${list(bugs, 'zh-CN')}。`,
+  alsoNeeds: (bugs) => `要像这样失败，故事还需要 ${list(bugs, 'zh-CN')} 未被修复。`,
   damagesFiles: (servers) =>
     `故事损坏了服务器 ${servers.join('、')} 的文件，而 ZooKeeper 不会修复它们。这不是缺陷。先让一台服务器恢复，再让下一台失去文件。`,
   stopsTooEarly: (isEnabled) =>

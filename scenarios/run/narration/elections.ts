@@ -14,11 +14,20 @@ export interface Beaten {
   readonly theirs: number;
 }
 
+const UNWEIGHED = ['lowerRound', 'weight0'] as const;
+
+export interface PassedOver {
+  readonly why: (typeof UNWEIGHED)[number];
+  readonly servers: readonly ProcessId[];
+}
+
 export interface Election {
   /** With the leader. */
   readonly voters: readonly ProcessId[];
   /** Empty if the leader was alone, or a bug has let a worse vote win. */
   readonly beaten: readonly Beaten[];
+  /** Losers that have not voted for the leader, and whose votes it has not weighed. Absent if there are none. */
+  readonly passedOver?: readonly PassedOver[];
 }
 
 interface Voter {
@@ -29,6 +38,8 @@ interface Voter {
   readonly votedRow: number;
   /** Those whose votes it has ignored since then, as it does not list them. */
   readonly strangers?: readonly ProcessId[];
+  /** Why it has not weighed the last vote of another server. */
+  readonly unweighed?: Readonly<Record<ProcessId, PassedOver['why'] | null>>;
 }
 
 export class Elections {
@@ -56,10 +67,21 @@ export class Elections {
       const voter = this.voters.get(node);
       const strangers = [...new Set([...(voter?.strangers ?? []), line.params.from])];
       if (voter !== undefined) this.voters.set(node, { ...voter, strangers });
+    } else if (line.id === 'line.ignored' && line.params.reason === 'lowerRound')
+      this.noteVote(node, line.params.from, 'lowerRound');
+    else if (line.id === 'line.voteCompared') {
+      const { from, theirs, decidedBy } = line.params;
+      this.noteVote(node, from, decidedBy === 'weight0' && theirs.leader === from ? 'weight0' : null);
     } else if (line.id === 'line.designatedRole') this.won.delete(node);
     else if (line.id === 'line.elected' && line.params.state === 'LEADING')
       this.won.set(node, this.electionOf(node, line.params.tally.voters));
     return line.id === 'line.leaderEstablished' ? this.of(node) : null;
+  }
+
+  private noteVote(server: ProcessId, from: ProcessId, why: PassedOver['why'] | null): void {
+    const voter = this.voters.get(server);
+    if (voter !== undefined && (voter.unweighed?.[from] ?? null) !== why)
+      this.voters.set(server, { ...voter, unweighed: { ...voter.unweighed, [from]: why } });
   }
 
   /** @param counted - Its quorum. Others have voted for it, too. */
@@ -83,6 +105,15 @@ export class Elections {
         ? []
         : [{ by, servers: votes.map((vote) => vote.leader), own: winner.own[by], theirs }];
     });
-    return { voters, beaten: beaten.every(({ own, theirs }) => own > theirs) ? beaten : [] };
+    const others = [...this.voters.keys()].filter((id) => !voters.includes(id)).toSorted((a, b) => a - b);
+    const passedOver = UNWEIGHED.flatMap((why) => {
+      const servers = others.filter((id) => winner.unweighed?.[id] === why);
+      return servers.length === 0 ? [] : [{ why, servers }];
+    });
+    return {
+      voters,
+      beaten: beaten.every(({ own, theirs }) => own > theirs) ? beaten : [],
+      ...(passedOver.length > 0 && { passedOver }),
+    };
   }
 }

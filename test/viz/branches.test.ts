@@ -3,9 +3,9 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BRANCHES_MAX, readAddress, writeAddress } from '../../viz/state/address.ts';
 import { continuationAt } from '../../viz/state/continuation.ts';
-import { fieldsOf, nothingDone, type Plan, planIn, shownIn, undone, without } from '../../viz/state/plan.ts';
+import { fieldsOf, type Plan, planIn, shownIn } from '../../viz/state/plan.ts';
+import { afterAction, nothingDone, versionIn } from '../../viz/state/undoing.ts';
 import {
-  afterChange,
   extended,
   forked,
   initialRowBetween,
@@ -13,6 +13,8 @@ import {
   redone,
   renamed,
   showing,
+  undone,
+  without,
   withoutBranch,
 } from '../../viz/state/planChanges.ts';
 import { chinese } from '../../tools/generate/gallery/allWords.ts';
@@ -88,28 +90,30 @@ describe('a plan', () => {
   it('is taken back step by step to where it began, and forth again to where it ended', async () => {
     await fc.assert(
       fc.property(fc.array(changes, { maxLength: 20 }), (all) => {
-        let undoing = nothingDone;
-        let plan = noPlan;
+        const first = versionIn(plain);
+        let now = { version: first, undoing: nothingDone };
         for (const change of all) {
-          undoing = afterChange(undoing, plan);
-          plan = change(plan);
+          const version = { ...first, ...fieldsOf(change(planIn(now.version))) };
+          now = { version, undoing: afterAction(now.undoing, now.version, version) };
         }
-        const end = plan;
-        for (let k = 0; k < all.length; k++) ({ plan, undoing } = undone(undoing, plan) ?? { plan, undoing });
-        expect(plan).toEqual(noPlan);
-        for (let k = 0; k < all.length; k++) ({ plan, undoing } = redone(undoing, plan) ?? { plan, undoing });
-        expect(plan).toEqual(end);
+        const end = now.version;
+        for (const _ of all) now = undone(now.undoing, now.version) ?? now;
+        expect(now.version).toEqual(first);
+        for (const _ of all) now = redone(now.undoing, now.version) ?? now;
+        expect(now.version).toEqual(end);
       }),
       { numRuns: 100 },
     );
   });
 
-  it('of a page that has just been opened loses what was done last', () => {
-    const opened = planIn({ ...plain, interventions: ['1s kill 1', '2s kill 2'] });
+  it('of a link loses its last action, which for a Write includes the session that it has opened', () => {
+    const cut = '9s partition 1|2,3,4,5';
+    const write = ['8.95s open 1 client 1', '10s write 1 /colour=red client 1 session kept'];
+    const opened = versionIn({ ...plain, interventions: [cut, ...write] });
     const back = undone(nothingDone, opened);
-    expect(shownIn(back?.plan ?? opened).interventions).toEqual(['1s kill 1']);
-    expect(redone(back?.undoing ?? nothingDone, back?.plan ?? opened)?.plan).toEqual(opened);
-    expect(undone(nothingDone, noPlan)).toBeNull();
+    expect(back?.version.interventions).toEqual([cut]);
+    expect(redone(back?.undoing ?? nothingDone, back?.version ?? opened)?.version).toEqual(opened);
+    expect(undone(nothingDone, versionIn(plain))).toBeNull();
   });
 
   it('has no two branches that do the same: the one that was there is shown', () => {

@@ -5,8 +5,11 @@ import { INTERVENTIONS_MAX } from '../../scenarios/story/link/changesIn.ts';
 import { type Address, readAddress } from '../../viz/state/address.ts';
 import { AddressBar } from '../../viz/state/addressBar.ts';
 import type { Shown } from '../../viz/state/lab.ts';
-import { branchActions, type BranchContext, type RunOptions } from '../../viz/state/branching.ts';
-import { nothingDone, planIn } from '../../viz/state/plan.ts';
+import { branchActions, type BranchContext } from '../../viz/state/branching.ts';
+import { planIn } from '../../viz/state/plan.ts';
+import { isSameRun } from '../../viz/state/requests.ts';
+import type { RunOptions } from '../../viz/state/runs.ts';
+import { afterAction, nothingDone, versionIn } from '../../viz/state/undoing.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
 import type { Words } from '../../viz/words/words.ts';
@@ -24,21 +27,23 @@ function labAt(interventions: readonly string[], i: number) {
     address.value = { ...address.value, ...fields };
   };
   const at: Shown = { replay: run, i, row: rowAt(run.store, i), state: run.store.stateAfter(i) };
+  const undoing = signal(nothingDone);
   const context: BranchContext = {
     address,
     plan: computed(() => planIn(address.value)),
-    undoing: signal(nothingDone),
+    undoing,
     replay: signal<Replay | null>(run),
     shown: signal<Shown | null>(at),
     cursor: signal(cursorAtRow(run, i)),
     progress: signal<number | null>(null),
     notice,
     words: signal<Words>(english),
-    stop: () => undefined,
     change,
-    runWith(fields, options) {
+    edit(fields, options) {
+      const before = versionIn(address.value);
       change(fields);
-      wishes.push(options);
+      undoing.value = options.undoing ?? afterAction(undoing.value, before, versionIn(address.value));
+      if (!isSameRun(before, address.value)) wishes.push(options);
     },
     count: ({ events }) => {
       counted.push(events);
@@ -143,7 +148,7 @@ describe('the address of the window', () => {
   it('follows when nothing has changed for a while, at most four times a second', () => {
     const bar = new AddressBar();
     for (let k = 0; k < 10; k++) {
-      bar.show(`#${k}`);
+      bar.show(`#${k}`, nothingDone);
       vi.advanceTimersByTime(200);
       expect(entries).toEqual(['#old']);
     }
@@ -153,29 +158,29 @@ describe('the address of the window', () => {
 
   it('keeps the old run as a history entry when the user opens another', () => {
     const bar = new AddressBar();
-    bar.show('#old&at=7');
+    bar.show('#old&at=7', nothingDone);
     bar.hold();
-    bar.show('#new');
+    bar.show('#new', nothingDone);
     vi.advanceTimersByTime(1_000);
     expect(entries).toEqual(['#old&at=7']);
-    bar.show('#new&at=3');
+    bar.show('#new&at=3', nothingDone);
     bar.letGo(true);
     expect(entries).toEqual(['#old&at=7', '#new&at=3']);
   });
 
   it('has no step where what was asked for was refused', () => {
     const bar = new AddressBar();
-    bar.show('#old');
+    bar.show('#old', nothingDone);
     bar.hold();
-    bar.show('#refused');
-    bar.show('#old');
+    bar.show('#refused', nothingDone);
+    bar.show('#old', nothingDone);
     bar.letGo(false);
     expect(entries).toEqual(['#old']);
   });
 
   it('that the user has changed is left as it is', () => {
     const bar = new AddressBar();
-    bar.show('#mine');
+    bar.show('#mine', nothingDone);
     bar.forget();
     vi.advanceTimersByTime(1_000);
     expect(entries).toEqual(['#old']);

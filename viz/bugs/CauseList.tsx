@@ -5,16 +5,11 @@ import { moment } from '../../scenarios/text/format.ts';
 import type { OfLab } from '../state/lab.ts';
 import { endOfMotion, SIGNS } from '../state/motionsShown.ts';
 import { scrollWithin } from '../tables/why/MomentList.tsx';
-import { useAnswer } from './useAnswer.ts';
 
 export function CauseList({ lab }: OfLab): JSX.Element | null {
   const { museum: own, captions } = lab.words.value.rooms;
   const hasBreach = lab.replay.value?.summary.breach !== null;
-  const asked = useAnswer(lab, 'causes', hasBreach ? null : {});
-  const causes = (lab.explained.value?.causes ?? asked)?.[lab.language.value] ?? null;
-  useLayoutEffect(() => {
-    lab.causes.value = causes;
-  }, [causes, lab.replay.value]);
+  const causes = lab.causes.value;
   const ends = (causes ?? []).map((cause) => endOfMotion(lab.motions.value, cause));
   const reached = ends.findLast((end) => end <= (lab.motion.value?.to ?? lab.shown.value?.i ?? 0));
   const list = useRef<HTMLOListElement>(null);

@@ -34,7 +34,7 @@ export function Clocks({ lab }: OfLab): JSX.Element {
             type="range"
             {...{ min: step, step, max, value: settings[name] }}
             onInput={({ currentTarget: { value } }) =>
-              lab.act.vary({ seed, settings: { ...settings, [name]: value } })
+              lab.act.vary({ seed, settings: { ...settings, [name]: value } }, name)
             }
           />
           <b aria-hidden="true">{settings[name] + (name === 'tickTime' ? ' ms' : '')}</b>

@@ -54,19 +54,17 @@ interface Props {
 
 interface Editing extends Props {
   readonly settings: Settings;
-  readonly edit: (settings: Settings) => void;
+  /** @param field - The key of the setting that is being typed. */
+  readonly edit: (settings: Settings, field?: string) => void;
 }
 
 function Form({ lab, summary }: Props): JSX.Element {
   const own = lab.words.value.rooms.settings;
   const request = lab.request.value;
-  const [draft, setDraft] = useState<Settings | null>(null);
-  const settings = lab.refusal.value === null ? request.settings : (draft ?? request.settings);
-  const edit = (next: Settings): void => {
-    setDraft(next);
-    lab.act.vary({ seed: request.seed, settings: withTimeToElect(next, summary.endedAtUs) });
-  };
-  const wrong = useMistake(lab, lab.refusal.value);
+  const { settings } = lab.refusal.value?.request ?? request;
+  const edit = (next: Settings, field?: string): void =>
+    lab.act.vary({ seed: request.seed, settings: withTimeToElect(next, summary.endedAtUs) }, field);
+  const wrong = useMistake(lab, lab.refusal.value?.mistake ?? null);
   const impossible = impossibleIn(summary.members);
   const editing = { lab, summary, settings, edit };
   return (
@@ -90,7 +88,7 @@ function Form({ lab, summary }: Props): JSX.Element {
           ))}
         </tbody>
       </table>
-      <p role="alert" class="refusal">
+      <p role="alert" class="refusal" tabIndex={-1}>
         {wrong ?? ''}
       </p>
       <p role="status" class="quiet">
@@ -113,6 +111,12 @@ function Row({ lab, summary, settings, edit, member }: Editing & { readonly memb
   const toggle = (): void => {
     if (isRunning) before.current = settings[`start.${id}`] ?? '';
     edit(withField(settings, id, 'start', isRunning ? 'never' : before.current));
+  };
+  const type = (column: Column, text: string): void => {
+    // An exercise counts each value that differs.
+    const isShared = column === 'zxid' && lab.lesson.value === null;
+    const others = isShared ? inOneEpoch(settings, summary.members, text) : settings;
+    edit(withField(others, id, column, text), `${column}.${id}`);
   };
   const isLastVoter = summary.members.every((other) => other === member || other.isObserver);
   const isOfStory = summary.authored.servers.includes(id);
@@ -137,16 +141,7 @@ function Row({ lab, summary, settings, edit, member }: Editing & { readonly memb
             column={column}
             server={id}
             text={fieldText(settings, member, column)}
-            type={(text) =>
-              edit(
-                withField(
-                  column === 'zxid' ? inOneEpoch(settings, summary.members, text) : settings,
-                  id,
-                  column,
-                  text,
-                ),
-              )
-            }
+            type={(text) => type(column, text)}
           />
         </td>
       ))}
@@ -178,6 +173,9 @@ function Field({ lab, column, server, text, type }: FieldProps): JSX.Element {
   const own = lab.words.value.rooms.settings;
   const [typed, setTyped] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);
+  // Each key edits the election as it was before the first key, so the `1` of `1.5` leaves nothing behind.
+  const typeAtFirstKey = useRef(type);
+  if (typed === null) typeAtFirstKey.current = type;
   // A run that ends after the focus came here changes the text, and the browser then drops the selection.
   useLayoutEffect(() => {
     if (typed === null && document.activeElement === input.current) input.current?.select();
@@ -189,15 +187,23 @@ function Field({ lab, column, server, text, type }: FieldProps): JSX.Element {
       autocomplete="off"
       maxLength={20}
       aria-label={own.field({ column: own.columns[column], server })}
+      aria-invalid={lab.refusal.value?.mistake.path[0] === `--set ${column}.${server}`}
       value={typed ?? text}
       onFocus={({ currentTarget }) => currentTarget.select()}
       onBlur={() => setTyped(null)}
       onInput={({ currentTarget: { value } }) => {
         setTyped(value);
-        type(value.replace(/\.$/, ''));
+        typeAtFirstKey.current(value.replace(/\.$/, ''));
       }}
     />
   );
+}
+
+/** A class is asked about what the form shows. If that is refused, the focus goes to what must be corrected first. */
+async function askClass(lab: Lab): Promise<void> {
+  if ((await lab.act.outcome()) !== null) return guessFirst(lab);
+  const field = document.querySelector<HTMLElement>('.workbench [aria-invalid=true]');
+  (field ?? document.querySelector<HTMLElement>('.workbench .refusal'))?.focus();
 }
 
 /** For a class: ask it about this election, or give each student one of their own. */
@@ -208,7 +214,7 @@ function Teaching({ lab }: { readonly lab: Lab }): JSX.Element {
   return (
     <div class="act">
       {lab.lesson.value === null ? (
-        <button type="button" class="strong" onClick={() => guessFirst(lab)}>
+        <button type="button" class="strong" onClick={() => void askClass(lab)}>
           {own.askClass}
         </button>
       ) : null}
@@ -269,15 +275,18 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
           {own.asWritten}
         </button>
       </p>
-      <p class="act">
-        <button type="button" onClick={draw}>
-          {own.randomExample}
-        </button>
-        <label class="field">
-          {own.decidedBy}{' '}
-          <Select value={rung} among={rungNames} set={setRung} textOf={(name) => own.rungs[name]} />
-        </label>
-      </p>
+      {/* An example is another story than that of an exercise. */}
+      {lab.lesson.value !== null ? null : (
+        <p class="act">
+          <button type="button" onClick={draw}>
+            {own.randomExample}
+          </button>
+          <label class="field">
+            {own.decidedBy}{' '}
+            <Select value={rung} among={rungNames} set={setRung} textOf={(name) => own.rungs[name]} />
+          </label>
+        </p>
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 /** The rows of the workbench as settings. */
 import { zxidAsPair } from '../../model/zxid.ts';
+import { readTime } from '../../scenarios/story/syntax/time.ts';
 import type { Member } from '../trace/protocol.ts';
 
 export type Settings = Readonly<Record<string, string>>;
@@ -68,9 +69,10 @@ const AFTER_LAST_START_S = 3;
 
 /** @param untilUs - The end of the story. @returns The settings with an end that leaves time after the last start. */
 export function withTimeToElect(settings: Settings, untilUs: number): Settings {
-  const starts = Object.entries(settings).flatMap(([key, value]) =>
-    key.startsWith('start.') && /^[\d.]+s$/.test(value) ? Number.parseFloat(value) : [],
-  );
+  const starts = Object.entries(settings).flatMap(([key, value]) => {
+    const us = key.startsWith('start.') ? readTime(value) : null;
+    return typeof us === 'number' ? us / SECOND_US : [];
+  });
   const lastS = Math.max(0, ...starts);
   return (lastS + 1) * SECOND_US > untilUs
     ? { ...settings, until: `${Math.ceil(lastS) + AFTER_LAST_START_S}s` }

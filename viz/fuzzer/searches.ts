@@ -3,9 +3,11 @@ import { effect, signal, untracked } from '@preact/signals';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { Lab } from '../state/lab.ts';
 import { lessMotion } from '../state/lessMotion.ts';
+import { failureText } from '../state/notLoaded.ts';
 import { openingRowOf } from '../state/point.ts';
+import { ELECTION_STORY } from '../state/requests.ts';
 import { startWorker } from '../state/startWorker.ts';
-import type { ToWorker } from '../trace/protocol.ts';
+import type { FromWorker, ToWorker } from '../trace/messages.ts';
 import type { FoundStory, SearchRequest, SearchState } from '../trace/searching.ts';
 
 /** Empty: the reader has made none. */
@@ -51,17 +53,43 @@ export function start(lab: Lab, bug: string, prediction: Prediction): void {
     worker.terminate();
     unwatch();
   };
-  worker.onerror = ({ message }) => {
+  const fail = (message: string | null): void => {
     forget();
-    lab.notice.value = message ? lab.words.value.ourFault({ message }) : lab.words.value.notLoaded;
+    lab.notice.value = failureText(lab, message);
   };
-  worker.onmessage = ({ data }: MessageEvent<SearchState>) => {
+  worker.onerror = ({ message }) => fail(message || null);
+  worker.onmessage = ({ data }: MessageEvent<SearchState | FromWorker>) => {
+    if ('type' in data) return fail(data.type === 'failed' ? data.message : data.type);
     show(data);
     if (data.found !== undefined) end();
     if (data.found) play(lab, data.found);
   };
   worker.postMessage({ type: 'search', id: 0, ...request } satisfies ToWorker);
   show({ runs: 0, faults: 0, failed: 0 });
+}
+
+/** The second at which the ensemble of the article's figure has its leader. */
+const CALM_FROM = 1.9;
+
+/**
+ * Forgets the search. A failure that a search has found is about its own rule, so an ensemble without faults takes its place.
+ *
+ * @returns The name or the link of the story that is shown from now on.
+ */
+export function changeRule(lab: Lab, bug: string): string {
+  const { source } = lab.request.peek();
+  const isFigure = lab.isFigure.peek();
+  const isFound = source.kind === 'file' && (isFigure || current.peek()?.state.found?.link === source.link);
+  forget();
+  if (!isFound) return source.kind === 'story' ? source.name : source.link;
+  lab.act.ask({
+    source: { kind: 'story', name: ELECTION_STORY },
+    seed: null,
+    settings: { servers: '3', variants: bug },
+    interventions: [],
+    from: isFigure ? CALM_FROM : undefined,
+  });
+  return ELECTION_STORY;
 }
 
 const placeOf = ({ request, view, lesson }: Lab): string =>

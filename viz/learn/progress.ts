@@ -4,12 +4,18 @@ import { recall, remember } from '../state/preferences.ts';
 
 const KEY = 'zablab.lessons';
 
-const finished = signal<readonly string[]>(recall(KEY)?.split(' ') ?? []);
+const stored = (): readonly string[] => recall(KEY)?.split(' ') ?? [];
 
-export const isFinished = (name: string): boolean => finished.value.includes(name);
+const finished = signal(stored());
+
+/** Other tabs store their progress under the same key. */
+const withStored = (...names: readonly string[]): readonly string[] => [
+  ...new Set([...stored(), ...finished.peek(), ...names]),
+];
+
+export const isFinished = (name: string): boolean => finished.value.includes(name) || stored().includes(name);
 
 export function finish(name: string): void {
-  if (finished.peek().includes(name)) return;
-  finished.value = [...finished.peek(), name];
+  finished.value = withStored(name);
   remember(KEY, finished.peek().join(' '));
 }

@@ -3,6 +3,7 @@ import { useComputed } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Direction, Lab } from '../state/lab.ts';
 import { lessMotion } from '../state/lessMotion.ts';
+import { isPlain } from '../state/requests.ts';
 import { type Step, stopsOf } from './lesson.ts';
 import { indexOf, lessons, type Place, placesOf, textOf } from './lessons.ts';
 import { finish } from './progress.ts';
@@ -32,13 +33,15 @@ export function useSteps(lab: Lab, place: Place): Steps {
   const places = placesOf(lesson);
   const [before, after] = [places[indexOf(place) - 1], places[indexOf(place) + 1]];
 
+  // Another link to the same part brings the default story back.
+  const isWithoutStory = isPlain(lab.request.value) && !isRunOf(place, lab.request.value);
   useEffect(() => {
     const isItsOwn = isRunOf(place, lab.request.peek());
     // Opened by a link that names the lesson alone.
     const isByLink = lab.request.peek().interventions.length === 0 && !isItsOwn;
     if (isByLink || (lab.preset.peek() !== 'present' && lab.progress.peek() === null && isItsOwn))
       take(lab, place, 'replace');
-  }, [part.name]);
+  }, [part.name, isWithoutStory]);
   const last = useRef<{ readonly stops: readonly number[]; readonly step: number } | null>(null);
   useLayoutEffect(() => {
     const isAsked = last.current?.stops !== stops || last.current.step !== step;

@@ -27,7 +27,10 @@ export function operable(svg: SVGSVGElement, content: SVGGElement, listener: Lis
 
   const toggle = (picked: NonNullable<Selection>): void =>
     listener.select(isSame(picked, listener.selection()) ? null : picked);
-  const onClick = ({ target }: MouseEvent): void => {
+  const onClick = ({ target, detail }: MouseEvent): void => {
+    // Start takes the place of Kill, so the second click of a double click would undo the first.
+    if (detail > 1 && target instanceof Element && target.closest('[data-action]:not([data-action=write])'))
+      return;
     if (pressed(target, listener)) return;
     const picked = target instanceof Element ? pickedAt(target) : null;
     if (picked !== null) toggle(picked);

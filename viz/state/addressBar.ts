@@ -1,18 +1,27 @@
 /** Keeps the address of the window up to date: rarely enough for browsers, and as a new history entry when the user changes the run. */
 
+import { nothingDone, type Undoing } from './undoing.ts';
+
+/** What can be undone at the current entry of the history. A link has no such entry yet. */
+export const keptUndoing = (): Undoing =>
+  (history.state as { undoing?: Undoing } | null)?.undoing ?? nothingDone;
+
 /** Browsers refuse more than a hundred changes of the address in half a minute. */
 const REST_MS = 300;
 
 export class AddressBar {
   private text: string | null = null;
+  private undoing = nothingDone;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private isHeld = false;
   /** As it was last written here, or read. */
   private known = location.hash;
+  private knownUndoing = nothingDone;
 
   /** What the address is to be, soon. */
-  show(text: string): void {
+  show(text: string, undoing: Undoing): void {
     this.text = text;
+    this.undoing = undoing;
     clearTimeout(this.timer);
     if (!this.isHeld) this.timer = setTimeout(() => this.write('replaceState'), REST_MS);
   }
@@ -43,7 +52,10 @@ export class AddressBar {
   private write(how: 'pushState' | 'replaceState'): void {
     // The user may have changed it before the page got the event: keep that.
     if (this.text === null || location.hash !== this.known) return;
-    if (location.hash !== this.text) history[how](null, '', this.text);
+    const { text, undoing } = this;
+    const isNew = location.hash !== text;
+    if (isNew || undoing !== this.knownUndoing) history[isNew ? how : 'replaceState']({ undoing }, '', text);
+    this.knownUndoing = undoing;
     this.known = location.hash;
   }
 }

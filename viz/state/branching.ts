@@ -1,6 +1,7 @@
 /** Injected faults, undo and branches: each gives a new plan, which is run unless it has the same interventions. */
-import type { ReadonlySignal, Signal } from '@preact/signals';
+import type { ReadonlySignal } from '@preact/signals';
 import { momentAt } from '../../scenarios/story/intervention/moments.ts';
+import { equalValues } from '../../sim/data/equalValues.ts';
 import type { Address } from './address.ts';
 import type { Motion } from '../trace/motions.ts';
 import { interventionsFor, outcomeRow } from './byHand.ts';
@@ -9,9 +10,11 @@ import { firstRowAt, hasOutsideRow, type Instant, instantAfter, lastRowOfEvent }
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
 import { continuationAt } from './continuation.ts';
-import { fieldsOf, type Plan, shownIn, type Undoing, type Undone, undone, without } from './plan.ts';
+import { fieldsOf, type Plan, shownIn } from './plan.ts';
+import type { RunOptions } from './runs.ts';
+import { type Undoing, versionIn } from './undoing.ts';
+import { isSameRun } from './requests.ts';
 import {
-  afterChange,
   extended,
   forked,
   initialRowBetween,
@@ -19,31 +22,21 @@ import {
   redone,
   renamed,
   showing,
+  type Undone,
+  undone,
+  without,
   withoutBranch,
 } from './planChanges.ts';
-
-/** Where a run is shown first: a row, or what finds it when the run has come. */
-export type InitialRow = number | ((run: Replay) => number);
-
-/** What a run is asked for with. */
-export interface RunOptions {
-  /** Null: where any run is shown first. */
-  readonly initialRow: InitialRow | null;
-  /** Whether Back undoes it. */
-  readonly isStep: boolean;
-  /** The request comes from the form, which shows what is wrong with it. */
-  readonly isForm?: boolean;
-}
 
 /** What this needs of the lab. */
 export interface BranchContext
   extends Pick<Lab, 'plan' | 'replay' | 'shown' | 'progress' | 'notice' | 'words'> {
   readonly address: ReadonlySignal<Address>;
-  readonly undoing: Signal<Undoing>;
+  readonly undoing: ReadonlySignal<Undoing>;
   readonly cursor: ReadonlySignal<Cursor>;
-  readonly stop: () => void;
   readonly change: (fields: Partial<Address>) => void;
-  readonly runWith: (fields: Partial<Address>, options: RunOptions) => void;
+  /** One action of the reader. */
+  readonly edit: (fields: Partial<Address>, options: RunOptions) => void;
   /** The number after the slash, found by the worker. */
   readonly count: (instant: Instant) => Promise<number>;
 }
@@ -51,7 +44,6 @@ export interface BranchContext
 export type BranchActions = Pick<
   Act,
   | 'intervene'
-  | 'interveneHere'
   | 'behind'
   | 'undo'
   | 'redo'
@@ -60,28 +52,31 @@ export type BranchActions = Pick<
   | 'removeBranch'
   | 'removeIntervention'
 > & {
+  /** @returns Whether it has changed the run. */
+  interveneHere(words: string): Promise<boolean>;
   /** @returns Null if it changes nothing; else how far to play in the changed run. */
   byHand(action: HandAction): ((run: Replay, motions: readonly Motion[]) => number) | null;
 };
 
 export function branchActions(context: BranchContext): BranchActions {
-  const { plan, undoing, replay, cursor, shown } = context;
+  const { plan, undoing, replay, cursor, shown, address } = context;
   return {
-    intervene: (text, options) => intervene(context, text, { held: options?.held ?? null }),
+    intervene: (text, options) => void intervene(context, text, { held: options?.held ?? null }),
     interveneHere: (words) => interveneHere(context, words),
     byHand: (action) => byHand(context, action),
     behind: (instant) => behind(context, instant),
-    undo: () => goBack(context, undone(undoing.value, plan.value)),
-    redo: () => goBack(context, redone(undoing.value, plan.value)),
+    undo: () => goBack(context, undone(undoing.value, versionIn(address.value))),
+    redo: () => goBack(context, redone(undoing.value, versionIn(address.value))),
     showBranch(place) {
       const { us, i } = cursor.value;
       const isAtHead = i >= (shown.value?.replay.lastRow ?? 0);
-      follow(context, showing(plan.value, place), {
+      decide(context, showing(plan.value, place), {
         initialRow: isAtHead ? null : ({ columns }) => firstRowAt(columns.times, us + 1) - 1,
         isStep: true,
       });
     },
-    renameBranch: (place, name) => context.change(fieldsOf(renamed(plan.value, place, name))),
+    renameBranch: (place, name) =>
+      decide(context, renamed(plan.value, place, name), { initialRow: null, isStep: false }),
     removeBranch: (place) =>
       decide(context, withoutBranch(plan.value, place), { initialRow: null, isStep: true }),
     removeIntervention(place) {
@@ -93,32 +88,29 @@ export function branchActions(context: BranchContext): BranchActions {
   };
 }
 
-/** Goes to another plan. */
-function follow({ plan, change, runWith }: BranchContext, next: Plan, options: RunOptions): void {
-  const [before, after] = [plan.value, next].map((one) => JSON.stringify(shownIn(one).interventions));
-  if (before === after) change(fieldsOf(next));
-  else runWith(fieldsOf(next), options);
+/** Goes to another plan. A change to an older link gives it format 3, unless that could change what the link has shown. */
+function decide({ address, replay, progress, edit }: BranchContext, next: Plan, options: RunOptions): void {
+  const { hasOldSteps, ...source } = address.value.source;
+  const showsOldEnds =
+    next.branches.length > 1 || progress.value !== null || replay.value?.summary.hasWrittenEnds === true;
+  edit({ ...fieldsOf(next), ...(hasOldSteps && !showsOldEnds && { source }) }, options);
 }
 
-/** Goes to another plan, and the one before can be had again. */
-function decide(context: BranchContext, next: Plan, options: RunOptions): void {
-  context.undoing.value = afterChange(context.undoing.value, context.plan.value);
-  follow(context, next, options);
-}
-
-function goBack(context: BranchContext, found: Undone | null): void {
+function goBack({ address, replay, cursor, edit }: BranchContext, found: Undone | null): void {
   if (found === null) return;
-  const { plan, undoing, replay, cursor } = context;
-  undoing.value = found.undoing;
+  const { version, undoing } = found;
   const before = {
-    interventions: shownIn(plan.value).interventions,
+    interventions: address.value.interventions,
     rows: replay.value?.summary.interventions ?? [],
   };
-  const { interventions } = shownIn(found.plan);
+  const { interventions } = version;
   const { i } = cursor.value;
   const initialRow = ({ summary, columns }: Replay): number =>
     lastRowOfEvent(columns, initialRowBetween(before, { interventions, rows: summary.interventions }, i));
-  follow(context, found.plan, { initialRow, isStep: false });
+  // With other settings and the same faults, the run opens as if it had been asked for. A comparison was about the settings that go.
+  const isOfSettings = !isSameRun(address.value, version) && equalValues(before.interventions, interventions);
+  if (isOfSettings) edit({ ...version, beside: null }, { initialRow: null, isStep: false, undoing });
+  else edit(version, { initialRow, isStep: false, undoing });
 }
 
 interface How {
@@ -126,10 +118,10 @@ interface How {
   readonly held: number | null;
 }
 
-function intervene(context: BranchContext, text: string, { held }: How): void {
+function intervene(context: BranchContext, text: string, { held }: How): boolean {
   const { shown, progress, plan, words, notice } = context;
   const at = shown.value;
-  if (at === null || progress.value !== null) return;
+  if (at === null || progress.value !== null) return false;
   const own = words.value;
   const { interventions } = shownIn(plan.value);
   const { happened, continues } = continuationAt(at.replay, interventions, at.i);
@@ -138,7 +130,7 @@ function intervene(context: BranchContext, text: string, { held }: How): void {
     : forked(plan.value, happened, text, nameFor(text, own.branchName));
   if (next === null) {
     notice.value = own.tooManyBranches;
-    return;
+    return false;
   }
   const initialRow = ({ columns, summary, lastRow }: Replay): number => {
     const row = summary.interventions.at(-1) ?? -1;
@@ -150,6 +142,7 @@ function intervene(context: BranchContext, text: string, { held }: How): void {
     return at.i + end - row + 2;
   };
   decide(context, next, { initialRow, isStep: !continues });
+  return true;
 }
 
 /** It makes no branch unless it would undo something. */
@@ -186,14 +179,13 @@ function byHand(context: BranchContext, action: HandAction): ReturnType<BranchAc
   };
 }
 
-async function interveneHere(context: BranchContext, what: string): Promise<void> {
+async function interveneHere(context: BranchContext, what: string): Promise<boolean> {
   const at = context.shown.value;
-  if (at === null || context.progress.value !== null) return;
-  context.stop();
+  if (at === null) return false;
   const instant = instantAfter(at.replay.columns, at.i);
   const moment = momentAt(instant.us, await behind(context, instant));
   const slash = moment.behind === undefined ? '' : `/${moment.behind}`;
-  if (context.shown.value === at) intervene(context, `${moment.at}${slash} ${what}`, { held: null });
+  return context.shown.value === at && intervene(context, `${moment.at}${slash} ${what}`, { held: null });
 }
 
 /** Events of interventions do not count: which those are is only known where one of them has that very time. */

@@ -42,8 +42,10 @@ export function interventionsFor(
         ? []
         : [at(laterUs, `partition ${sides.join('|')}`)];
     }
-    default:
-      return [at(laterUs, `${action.kind} ${action.server}`)];
+    default: {
+      const isUp = shown.state.servers.some(({ id, isUp: runs }) => id === action.server && runs);
+      return isUp === (action.kind === 'kill') ? [at(laterUs, `${action.kind} ${action.server}`)] : [];
+    }
   }
 }
 

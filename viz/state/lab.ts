@@ -18,7 +18,7 @@ import type { Cause, Explained } from '../trace/protocol.ts';
 import type { WhatIf } from '../trace/protocol.ts';
 import type { Words } from '../words/words.ts';
 import type { Speech } from '../words/speech.ts';
-import type { Preset, Selection, Speed, Tab, Theme, View } from './address.ts';
+import type { Address, Preset, Selection, Speed, Tab, Theme, View } from './address.ts';
 import type { Asked, Mistake, Query, Reply, RunRequest, Source } from '../trace/protocol.ts';
 
 /**
@@ -86,8 +86,8 @@ export interface Lab {
   /** The rows at which Next rests: the end of each motion, or of each cause of a failure. */
   readonly steps: ReadonlySignal<readonly number[]>;
   readonly isFailure: ReadonlySignal<boolean>;
-  /** The list of a failure writes them. Null until they are known. */
-  readonly causes: Signal<readonly Cause[] | null>;
+  /** Of a failure. Null until they are known. */
+  readonly causes: ReadonlySignal<readonly Cause[] | null>;
   readonly showsEachStep: Signal<boolean>;
   /** A failure has buttons for faults only if the reader asks for them, or has changed the run. */
   readonly asksForTools: Signal<boolean>;
@@ -142,8 +142,8 @@ export interface Lab {
   readonly linked: ReadonlySignal<Linked | null>;
   /** The link that was opened says of another run than the one that came; null: it does not. */
   readonly drift: ReadonlySignal<Drift | null>;
-  /** What is wrong with what was typed into the form. */
-  readonly refusal: ReadonlySignal<Mistake | null>;
+  /** What was typed into the form, if it is wrong. */
+  readonly refusal: ReadonlySignal<Refused | null>;
   /** From 0 to 1 while a run is computed; null: none is. */
   readonly progress: ReadonlySignal<number | null>;
   /** Why something that was asked for is not shown. */
@@ -169,6 +169,11 @@ export interface Staging {
   readonly stops: readonly number[];
   /** A step beyond the first or the last stop. */
   readonly leave: (direction: Direction) => void;
+}
+
+export interface Refused {
+  readonly mistake: Mistake;
+  readonly request: RunRequest;
 }
 
 export interface Linked {
@@ -197,24 +202,30 @@ export interface Act {
   setPreset(preset: Preset): void;
   openTab(tab: Tab): void;
   setHomework(homework: HandIn): void;
-  /** Gives an embedded figure back its own run. */
+  /** Takes back the faults and writes in an embedded figure. Its sliders and numbers stay. */
   startAgain(): void;
   setLesson(lesson: string | null): void;
   /** Shows a second run beside this one. */
   compare(beside: string | null): void;
-  /** Runs something else. By default it opens on its point: its question, its failure, or else its end. */
-  ask(request: RunRequest, initialRow?: number | ((run: Replay) => number)): void;
+  /** Runs something else. By default it opens on its point: its question, its failure, or else its end. With `from`, a figure stays one. */
+  ask(request: RunRequest & Pick<Address, 'from'>, initialRow?: number | ((run: Replay) => number)): void;
+  /** The run that was asked for last, once it is shown. Null: it was refused, or another was asked for first. */
+  outcome(): Promise<Replay | null>;
   /** Makes several changes one entry of the history of the browser: a new one by default. */
   together(changes: () => void, entry?: 'push' | 'replace'): void;
-  /** Runs the story with other settings, as the workbench has them; it shows what is wrong with them. */
-  vary(changes: Pick<RunRequest, 'seed' | 'settings'>): void;
+  /** Runs the story with other settings, as the workbench has them; it shows what is wrong with them. Edits of one `field` in a row are one action. */
+  vary(changes: Pick<RunRequest, 'seed' | 'settings'>, field?: string): void;
   /**
    * One more intervention, as `writeIntervention` writes it. The end of the run continues with it, as does what was done last in a branch; anywhere else in
    * the past it makes a branch. The cursor goes to what was done; where that holds a message, the one that row `held` has sent, it stays with that.
    */
   intervene(intervention: string, options?: { readonly held: number }): void;
-  /** An intervention without its moment (`kill 3`), directly after the event at the cursor. The changed run plays on; with all traffic, only if it was playing or `plays`. */
-  interveneHere(words: string, options?: { readonly plays: boolean }): Promise<void>;
+  /**
+   * An intervention without its moment (`kill 3`), directly after the event at the cursor. The changed run plays on; with all traffic, only if it was playing or `plays`.
+   *
+   * @returns Its `outcome`.
+   */
+  interveneHere(words: string, options?: { readonly plays: boolean }): Promise<Replay | null>;
   /** How many events of that instant have happened, for the moment of an intervention that comes after an event of this run. */
   behind(instant: Instant): Promise<number>;
   undo(): void;

@@ -5,3 +5,7 @@ import type { Lab } from './lab.ts';
 export function reportNotLoaded({ notice, words }: Pick<Lab, 'notice' | 'words'>): void {
   notice.value = words.peek().notLoaded;
 }
+
+/** @param message - Of a failure of the worker: see `FromWorker`. */
+export const failureText = ({ words }: Pick<Lab, 'words'>, message: string | null): string =>
+  message === null ? words.peek().notLoaded : words.peek().ourFault({ message });

@@ -9,7 +9,7 @@ export interface Plan {
 }
 
 /** The parts of an address that are a plan. */
-type PlanFields = Pick<Address, 'interventions' | 'branchName' | 'branches' | 'place'>;
+export type PlanFields = Pick<Address, 'interventions' | 'branchName' | 'branches' | 'place'>;
 
 export function planIn({ interventions, branchName, branches, place }: PlanFields): Plan {
   return { branches: branches.toSpliced(place, 0, { name: branchName, interventions }), shown: place };
@@ -33,9 +33,6 @@ export const withBranch = (plan: Plan, place: number, change: (branch: BranchTex
   branches: plan.branches.map((branch, at) => (at === place ? change(branch) : branch)),
 });
 
-export const withInterventions = (plan: Plan, change: (all: readonly string[]) => readonly string[]): Plan =>
-  withBranch(plan, plan.shown, ({ name, interventions }) => ({ name, interventions: change(interventions) }));
-
 /** @returns The plan that shows a branch with these interventions. If there is none, the shown one gets them and loses its name. */
 export function showingSame(plan: Plan, interventions: readonly string[]): Plan {
   const isSame = (branch: BranchText): boolean =>
@@ -45,32 +42,4 @@ export function showingSame(plan: Plan, interventions: readonly string[]): Plan 
   return shown >= 0
     ? { ...plan, shown }
     : withBranch(plan, plan.shown, () => ({ name: null, interventions }));
-}
-
-/** @returns The plan in which the shown branch has one intervention less. */
-export const without = (plan: Plan, intervention: number): Plan =>
-  withInterventions(plan, (all) => all.toSpliced(intervention, 1));
-
-/** What was planned before, and what was taken back, the nearest last. */
-export interface Undoing {
-  readonly past: readonly Plan[];
-  readonly future: readonly Plan[];
-}
-
-export const nothingDone: Undoing = { past: [], future: [] };
-/** A plan to go to, and what can be taken back from there. */
-export interface Undone {
-  readonly plan: Plan;
-  readonly undoing: Undoing;
-}
-
-/**
- * Of a page that has just been opened nothing is known of what was done before: then the last intervention of the shown branch goes.
- *
- * @returns Null where there is nothing to take back.
- */
-export function undone({ past, future }: Undoing, now: Plan): Undone | null {
-  const last = shownIn(now).interventions.length - 1;
-  const plan = past.at(-1) ?? (last < 0 ? null : without(now, last));
-  return plan === null ? null : { plan, undoing: { past: past.slice(0, -1), future: [...future, now] } };
 }

@@ -1,9 +1,18 @@
 /** Changes to the branches of a run. */
 import { moment } from '../../scenarios/text/format.ts';
+import { actionsIn } from '../../scenarios/story/link/actionsIn.ts';
 import { INTERVENTIONS_MAX } from '../../scenarios/story/link/changesIn.ts';
 import { BRANCHES_MAX, nameIn } from './address.ts';
-import { type Plan, shownIn, type Undoing, type Undone, withBranch, withInterventions } from './plan.ts';
+import { type Plan, shownIn, withBranch } from './plan.ts';
+import type { Undoing, Version } from './undoing.ts';
 import { equalValues } from '../../sim/data/equalValues.ts';
+
+const withInterventions = (plan: Plan, change: (all: readonly string[]) => readonly string[]): Plan =>
+  withBranch(plan, plan.shown, ({ name, interventions }) => ({ name, interventions: change(interventions) }));
+
+/** @returns The plan in which the shown branch has one intervention less. */
+export const without = (plan: Plan, intervention: number): Plan =>
+  withInterventions(plan, (all) => all.toSpliced(intervention, 1));
 
 /** @returns The plan in which the shown branch continues with one more; null where it has too many. */
 export const extended = (plan: Plan, intervention: string): Plan | null =>
@@ -74,14 +83,25 @@ function firstRowOnlyIn(one: Done, other: Done): number | null {
   return rows.length === 0 ? null : Math.min(...rows);
 }
 
-const PAST_MAX = 100;
+/** A version to go to, and what can be taken back from there. */
+export interface Undone {
+  readonly version: Version;
+  readonly undoing: Undoing;
+}
 
-export const afterChange = ({ past }: Undoing, before: Plan): Undoing => ({
-  past: [...past, before].slice(-PAST_MAX),
-  future: [],
-});
+/**
+ * A link does not say in which order its reader did what. If nothing else is known, the last action of the shown branch goes.
+ *
+ * @returns Null where there is nothing to take back.
+ */
+export function undone({ past, future }: Undoing, now: Version): Undone | null {
+  const actions = actionsIn(now.interventions);
+  const version =
+    past.at(-1) ?? (actions.length === 0 ? null : { ...now, interventions: actions.slice(0, -1).flat() });
+  return version && { version, undoing: { past: past.slice(0, -1), future: [...future, now] } };
+}
 
-export function redone({ past, future }: Undoing, now: Plan): Undone | null {
-  const plan = future.at(-1);
-  return plan === undefined ? null : { plan, undoing: { past: [...past, now], future: future.slice(0, -1) } };
+export function redone({ past, future }: Undoing, now: Version): Undone | null {
+  const version = future.at(-1) ?? null;
+  return version && { version, undoing: { past: [...past, now], future: future.slice(0, -1) } };
 }

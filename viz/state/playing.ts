@@ -1,5 +1,6 @@
 /** Moves the cursor: from motion to motion, or with all traffic from row to row. */
 import { effect, untracked } from '@preact/signals';
+import { lastRowOfEvent } from '../trace/instants.ts';
 import { paceOf } from '../trace/pace.ts';
 import { cursorAtRow, type Replay } from '../trace/replay.ts';
 import { Director } from './director.ts';
@@ -14,6 +15,8 @@ export class Playing {
   private readonly player: Player;
   private readonly state: LabState;
   private readonly seeker: Seeker;
+  /** The row of the reader's action whose outcome plays. */
+  private actionRow = 0;
 
   constructor(state: LabState, seeker: Seeker) {
     this.state = state;
@@ -37,8 +40,28 @@ export class Playing {
   }
 
   stop(): void {
+    this.actionRow = 0;
     this.player.stop();
     this.director.stop();
+  }
+
+  /** With reduced motion the row is shown at once. */
+  playUntil(row: number, pace: 'reading' | 'hurried'): void {
+    if (lessMotion().matches) this.seeker.goTo(row);
+    else if (this.state.layers.value.has('traffic')) this.move('play');
+    else if (pace === 'reading') this.director.playUntil(row);
+    else this.director.hurryTo(row);
+    const run = this.state.replay.value;
+    if (pace === 'hurried' && run !== null)
+      this.actionRow = lastRowOfEvent(run.columns, Math.max(0, run.summary.interventions.at(-1) ?? 0));
+  }
+
+  /** Stops for an action by hand. If it comes while the one before it still plays, it comes after that one, and not instead of it. */
+  catchUp(): void {
+    const row = this.state.playing.value === null ? 0 : this.actionRow;
+    this.director.finish();
+    this.stop();
+    if (this.state.cursor.value.i < row) this.seeker.goTo(row);
   }
 
   move(to: Move): void {

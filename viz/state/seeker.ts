@@ -1,4 +1,5 @@
 /** Moves the cursor to rows, and loads the windows around it in advance. */
+import { signal } from '@preact/signals';
 import { cursorAtRow, type Replay } from '../trace/replay.ts';
 import type { TraceWindow } from '../trace/window.ts';
 import type { Cursor } from '../trace/pace.ts';
@@ -10,7 +11,7 @@ export class Seeker {
   private readonly state: Seeking;
   private readonly fetch: (window: number) => void;
   /** Where the cursor should be as soon as its window has come. */
-  private wanted: number | null = null;
+  readonly wanted = signal<number | null>(null);
 
   constructor(state: Seeking, fetch: (window: number) => void) {
     this.state = state;
@@ -21,7 +22,7 @@ export class Seeker {
     const run = this.state.replay.value;
     if (run === null) return;
     const to = cursorAtRow(run, i);
-    this.wanted = this.show(run, to) ? null : to.i;
+    this.wanted.value = this.show(run, to) ? null : to.i;
   }
 
   /** @returns Whether the cursor is there: else its window is on its way. */
@@ -39,7 +40,8 @@ export class Seeker {
   windowCame(run: Replay, window: TraceWindow): void {
     run.store.add(window);
     this.state.arrivals.value++;
-    if (this.wanted !== null && run.store.has(this.wanted)) this.goTo(this.wanted);
+    const wanted = this.wanted.peek();
+    if (wanted !== null && run.store.has(wanted)) this.goTo(wanted);
   }
 
   /** The window of a row, and the next ones, either way. */

@@ -1,29 +1,19 @@
-/** The worker as the page sees it. A new request makes the results of earlier ones obsolete. */
-import type { TraceWindow } from '../trace/window.ts';
-import type { Explained } from '../trace/protocol.ts';
-import type { WhatIf } from '../trace/protocol.ts';
-import type {
-  AnyQuery,
-  Asked,
-  FromWorker,
-  Query,
-  RanRun,
-  Refusal,
-  Reply,
-  RunRequest,
-  ToWorker,
-} from '../trace/protocol.ts';
+/** The worker as the page sees it. Each answer goes to the request that asked for it. */
+import type { FromWorker, ToWorker } from '../trace/messages.ts';
+import type { AnyQuery, Asked, Query, RanRun, Reply, RunRequest } from '../trace/protocol.ts';
 import { loadLiveRun, startWorker } from './startWorker.ts';
 
-export interface Listener {
-  progress(share: number, events: number): void;
-  ran(run: RanRun): void;
-  window(window: TraceWindow): void;
-  explained(explained: Explained): void;
-  whatIf(whatIf: WhatIf): void;
-  refused(refusal: Refusal): void;
-  /** An internal error of the simulator. */
-  failed(message: string): void;
+/** Hears the answers to one request. */
+type Listener = (answer: FromWorker) => void;
+
+/** A run that was asked for. */
+export interface Job {
+  /** The page shows it from now on: the worker keeps it beside the next run, and queries are about it. */
+  show(): void;
+  /** Asks for a window, unless it is on its way already. */
+  fetch(number: number): void;
+  /** Asks what would have changed who was established first. */
+  askWhatIf(about: { readonly digest: string; readonly winner: number }): void;
 }
 
 /** Restores the collections in the JSON of `liveRun.ts`. */
@@ -33,92 +23,84 @@ export function revived(_key: string, value: { readonly made?: 'Set'; readonly o
 
 export class Simulation {
   private worker: Worker | null = null;
-  private readonly listener: Listener;
-  private question = 0;
-  /** Windows that were asked for and have not come. */
-  private readonly awaited = new Set<number>();
+  private requests = 0;
+  /** The ids of the run that is shown, and of the one that was asked for last. */
+  private shown: number | null = null;
+  private latest: number | null = null;
+  private readonly listeners = new Map<number | null, Listener>();
+  private readonly queryFailed: (message: string | null) => void;
 
-  private queries = 0;
-  private readonly replies = new Map<number, (reply: Reply<Query>) => void>();
-
-  constructor(listener: Listener) {
-    this.listener = listener;
+  /** @param queryFailed - Gets the `message` of a failure. The query itself is answered without a mistake. */
+  constructor(queryFailed: (message: string | null) => void) {
+    this.queryFailed = queryFailed;
   }
 
   close(): void {
     this.worker?.terminate();
   }
 
-  run(request: RunRequest, at: number | null): void {
-    this.question++;
-    this.awaited.clear();
-    this.say({ type: 'run', id: this.question, at, ...request });
-  }
-
-  /** As `run`, for the run that the build has stored. */
-  runStored(request: RunRequest, at: number | null): void {
-    if (loadLiveRun === null) return this.run(request, at);
-    const id = ++this.question;
-    loadLiveRun().then(
-      ({ liveRun }) => this.hear({ type: 'ran', id, run: JSON.parse(liveRun, revived) as RanRun }),
-      () => this.run(request, at),
-    );
-  }
-
-  /** Asks for a window of the last run, unless it is on its way already. */
-  fetch(number: number): void {
-    if (this.awaited.has(number)) return;
-    this.awaited.add(number);
-    this.say({ type: 'window', id: this.question, number });
-  }
-
-  /** Asks what would have changed who was established first in the last run. */
-  askWhatIf(request: RunRequest, about: { readonly digest: string; readonly winner: number }): void {
-    this.say({ type: 'whatIf', id: this.question, ...about, ...request });
+  /** Only the shown run is heard of beside this one. @param isStored - It is the run that the build has stored. */
+  run(request: RunRequest, at: number | null, listener: Listener, isStored = false): Job {
+    const id = ++this.requests;
+    const awaited = new Set<number>();
+    if (this.latest !== this.shown) this.listeners.delete(this.latest);
+    this.latest = id;
+    this.listeners.set(id, (answer) => {
+      if (answer.type === 'window') awaited.delete(answer.window.number);
+      listener(answer);
+    });
+    const ask = (): void => {
+      if (this.latest === id) this.say({ ...request, type: 'run', id, at, shown: this.shown });
+    };
+    if (!isStored || loadLiveRun === null) ask();
+    else
+      loadLiveRun().then(
+        ({ liveRun }) => this.hear({ type: 'ran', id, run: JSON.parse(liveRun, revived) as RanRun }),
+        ask,
+      );
+    return {
+      show: () => {
+        this.listeners.delete(this.shown);
+        this.shown = id;
+      },
+      fetch: (number) => {
+        if (awaited.has(number)) return;
+        awaited.add(number);
+        this.say({ type: 'window', id, number });
+      },
+      askWhatIf: (about) => this.say({ ...request, ...about, type: 'whatIf', id }),
+    };
   }
 
   /** Asks anything else. */
   query<Kind extends Query>(kind: Kind, asked: Asked<Kind>): Promise<Reply<Kind>> {
-    const id = ++this.queries;
+    const id = ++this.requests;
     return new Promise((resolve) => {
-      // The worker answers a question of this kind.
-      this.replies.set(id, (reply) => resolve(reply));
-      this.say({ type: 'query', id, query: { kind, asked } as AnyQuery });
+      this.listeners.set(id, (answer) => {
+        this.listeners.delete(id);
+        if (answer.type === 'failed') this.queryFailed(answer.message);
+        // The worker answers a question of this kind.
+        resolve(answer.type === 'answered' ? answer.reply : { mistake: null });
+      });
+      this.say({ type: 'query', id, query: { kind, asked } as AnyQuery, shown: this.shown });
     });
   }
 
   private say(message: ToWorker): void {
     if (this.worker === null) {
       this.worker = startWorker();
-      this.worker.addEventListener('error', (error) => this.listener.failed(error.message));
+      // The worker itself answers all errors, so it has not started. The next request tries again.
+      this.worker.addEventListener('error', (error) => {
+        this.worker = null;
+        for (const id of [...this.listeners.keys()])
+          this.hear({ type: 'failed', id: id ?? 0, message: error.message || null });
+      });
       this.worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.hear(data));
     }
     this.worker.postMessage(message);
   }
 
-  private hear(data: FromWorker): void {
-    const { listener } = this;
-    if (data.type === 'answered') {
-      this.replies.get(data.id)?.(data.reply);
-      this.replies.delete(data.id);
-      return;
-    }
-    if (data.id !== this.question) return;
-    switch (data.type) {
-      case 'progress':
-        return listener.progress(data.share, data.events);
-      case 'ran':
-        return listener.ran(data.run);
-      case 'window':
-        this.awaited.delete(data.window.number);
-        return listener.window(data.window);
-      case 'explained':
-        return listener.explained(data.explained);
-      case 'whatIf':
-        return listener.whatIf(data.whatIf);
-      case 'refused':
-        return listener.refused(data);
-      case 'digest':
-    }
+  private hear(answer: FromWorker): void {
+    this.listeners.get(answer.id)?.(answer);
   }
 }

@@ -1,13 +1,14 @@
 /** The signals of the page, and the values derived from them. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import { nothingDone, planIn, type Undoing } from './plan.ts';
+import { planIn } from './plan.ts';
+import { nothingDone, type Undoing } from './undoing.ts';
 import { firstRowAt } from '../trace/instants.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
-import type { Cause, Explained, Mistake, RunRequest, WhatIf } from '../trace/protocol.ts';
+import type { Causes, Explained, RunRequest, WhatIf } from '../trace/protocol.ts';
 import type { Speech } from '../words/speech.ts';
 import type { Address } from './address.ts';
-import type { Layers, Linked, Shown, Staging } from './lab.ts';
+import type { Layers, Linked, Refused, Shown, Staging } from './lab.ts';
 import type { Drift } from '../trace/trail.ts';
 import { firstRowOf, openingRowOf } from './point.ts';
 import { endOfMotion, motionsIn, stepsIn } from './motionsShown.ts';
@@ -17,6 +18,14 @@ import { isFailureOn, layerNamesOf, screenOf, showsTraffic } from './screens.ts'
 import { isSameRun, requestIn } from './requests.ts';
 
 export type LabState = ReturnType<typeof labState>;
+
+/** What the worker finds out about one run after it has sent the run. It may do so before the run is shown. */
+export const laterAnswers = () => ({
+  explained: signal<Explained | null>(null),
+  /** Of a failure that violates no property. */
+  causes: signal<Causes | null>(null),
+  whatIf: signal<WhatIf | 'asked' | null>(null),
+});
 
 /** @param spoken - Speech that has been loaded. */
 export function labState(asked: Address, announced: Speech) {
@@ -43,9 +52,13 @@ export function labState(asked: Address, announced: Speech) {
     return [...layerNamesOf(screen.value, replay.value?.summary ?? null, chosen)].join();
   });
   const layers = computed(() => new Set(layerText.value.split(',')) as Layers);
-  const explained = signal<Explained | null>(null);
+  /** Those of the shown run. */
+  const answers = signal(laterAnswers());
+  const explained = computed(() => answers.value.explained.value);
   const stopsText = computed(() => JSON.stringify(staging.value?.stops ?? []));
-  const causes = signal<readonly Cause[] | null>(null);
+  const causes = computed(
+    () => (explained.value?.causes ?? answers.value.causes.value)?.[speech.value.language] ?? null,
+  );
   const showsEachStep = signal(false);
   const played = computed(() => (isFailure.value && !showsEachStep.value ? causes.value : null));
   const firstRow = computed(() => {
@@ -107,13 +120,14 @@ export function labState(asked: Address, announced: Speech) {
     shown,
     arrivals: signal(0),
     explained,
-    whatIf: signal<WhatIf | 'asked' | null>(null),
+    answers,
+    whatIf: computed(() => answers.value.whatIf.value),
     playing: signal<'forwards' | null>(null),
     progress: signal<number | null>(null),
     notice: signal<string | null>(null),
     linked: signal<Linked | null>(null),
     drift: signal<Drift | null>(null),
-    refusal: signal<Mistake | null>(null),
+    refusal: signal<Refused | null>(null),
     undoing: signal<Undoing>(nothingDone),
     plan: computed(() => planIn(address.value)),
     request: requestOf(address),

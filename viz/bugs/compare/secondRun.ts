@@ -2,7 +2,9 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { Lab, Shown } from '../../state/lab.ts';
 import type { Explained, Mistake, RunRequest } from '../../trace/protocol.ts';
-import { Simulation } from '../../state/simulation.ts';
+import { failureText } from '../../state/notLoaded.ts';
+import { type Job, Simulation } from '../../state/simulation.ts';
+import type { FromWorker } from '../../trace/messages.ts';
 import { harmIn, lastRowUntil } from '../withFix.ts';
 import { type Replay, replayOf } from '../../trace/replay.ts';
 import { type Divergence, divergenceOf, eventsOf } from './divergence.ts';
@@ -26,26 +28,21 @@ export function secondRunOf(first: Lab): SecondRun {
   const request = signal(first.request.peek());
   const explained = signal<Explained | null>(null);
   const arrivals = signal(0);
-  const simulation = new Simulation({
-    progress: () => undefined,
-    explained(found) {
-      explained.value = found;
-    },
-    whatIf: () => undefined,
-    ran(run) {
-      replay.value = replayOf(run);
-    },
-    window(window) {
-      replay.peek()?.store.add(window);
+  const report = (message: string | null): void => {
+    first.notice.value = failureText(first, message);
+  };
+  const simulation = new Simulation(report);
+  let job: Job | undefined;
+  const hear = (answer: FromWorker): void => {
+    if (answer.type === 'ran') replay.value = replayOf(answer.run);
+    else if (answer.type === 'explained') explained.value = answer.explained;
+    else if (answer.type === 'refused') refusal.value = answer.mistake;
+    else if (answer.type === 'failed') report(answer.message);
+    else if (answer.type === 'window') {
+      replay.peek()?.store.add(answer.window);
       arrivals.value++;
-    },
-    refused({ mistake }) {
-      refusal.value = mistake;
-    },
-    failed(message) {
-      first.notice.value = first.words.peek().ourFault({ message });
-    },
-  });
+    }
+  };
   const divergence = computed(() => {
     const [one, other] = [first.replay.value, replay.value];
     return one === null || other === null
@@ -71,7 +68,7 @@ export function secondRunOf(first: Lab): SecondRun {
     const i = isAtHarm ? harm.row : begun !== undefined && hasArrived.value ? begun.to : level;
     const row = run.store.row(i);
     // Until its window has come, the picture stays what it was.
-    if (row === undefined) return simulation.fetch(run.store.windowOf(i));
+    if (row === undefined) return job?.fetch(run.store.windowOf(i));
     if (shown.peek()?.replay !== run || shown.peek()?.i !== i)
       shown.value = { replay: run, i, row, state: run.store.stateAfter(i) };
   });
@@ -94,7 +91,9 @@ export function secondRunOf(first: Lab): SecondRun {
       explained.value = null;
       replay.value = null;
       shown.value = null;
-      simulation.run(wanted, null);
+      job = simulation.run(wanted, null, hear);
+      // The run before it has gone from the screen already.
+      job.show();
     },
     close() {
       stop();

@@ -1,5 +1,5 @@
 /** A console with the words of `zablab shell`. Each command acts at the cursor, and the run continues until it is quiet again. */
-import { effect, untracked, useSignal } from '@preact/signals';
+import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { correctionAtPrompt } from '../../../scenarios/story/intervention/corrections.ts';
@@ -60,8 +60,7 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
         speaker.value = command.speaker;
         return answer(line, own.speaks(command.speaker));
       case 'do':
-        void lab.act.interveneHere(command.words, { plays: false });
-        whenRun(lab, (replay) => answer(line, ...(replay === null ? [] : answersIn(lab, replay))));
+        void perform(lab, command.words).then((lines) => answer(line, ...(lines ?? [])));
     }
   };
   return (
@@ -157,14 +156,10 @@ async function walk(
   if (paths.length > DELETED_MAX) return [own.tooMany({ count: paths.length, max: DELETED_MAX })];
   const answers: string[] = [];
   for (const one of paths.toReversed()) {
-    const ran = new Promise<Replay | null>((done) => whenRun(lab, done));
     const form = { client: speaker.client, path: one, data: '', isEphemeral: false };
-    await lab.act.interveneHere(requestWords('delete', form, speaker.through), {
-      plays: false,
-    });
-    const replay = await ran;
-    if (replay === null) break;
-    answers.push(...answersIn(lab, replay));
+    const lines = await perform(lab, requestWords('delete', form, speaker.through));
+    if (lines === null) break;
+    answers.push(...lines);
   }
   return answers;
 }
@@ -179,20 +174,12 @@ async function refusalOf(lab: Lab, line: string, error: ScenarioError): Promise<
   return meant === null ? refusal : await said({ id: 'intervention.try', params: { refusal, line: meant } });
 }
 
-/** Shows the next run where the command has had its effect. Null: it was refused, and the page says why. */
-function whenRun(lab: Lab, tell: (replay: Replay | null) => void): void {
-  const before = lab.replay.peek();
-  let isAsked = false;
-  const stop = effect(() => {
-    const replay = lab.replay.value;
-    isAsked ||= lab.progress.value !== null;
-    if (!isAsked || lab.progress.value !== null || replay === null) return;
-    queueMicrotask(() => {
-      stop();
-      if (replay !== before) lab.act.goTo(settledRow(replay));
-      untracked(() => tell(replay === before ? null : replay));
-    });
-  });
+/** Shows the changed run where the command has had its effect. @returns Its answers; null: it was refused, and the page says why. */
+async function perform(lab: Lab, words: string): Promise<readonly string[] | null> {
+  const replay = await lab.act.interveneHere(words, { plays: false });
+  if (replay === null) return null;
+  lab.act.goTo(settledRow(replay));
+  return answersIn(lab, replay);
 }
 
 /** Longer than the last wait of an election, and shorter than any session. */

@@ -52,7 +52,7 @@ export function ExerciseCard({ lab, exercise }: ExerciseCardProps): JSX.Element 
     // Opened by a link that names the exercise alone.
     if (isPlain(lab.request.peek()) && (exercise.story !== DEFAULT_STORY || exercise.view === 'election'))
       attempt(lab, exercise, 'replace');
-  }, [lab, exercise.name]);
+  }, [lab, exercise.name, !isItsStory && isPlain(request)]);
   return (
     <section class="lesson exercise" aria-labelledby="exerciseTitle">
       <header>

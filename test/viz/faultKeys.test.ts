@@ -18,7 +18,10 @@ function pressAt(i: number, key: string, selection: Selection = null, shiftKey =
   const act = {
     undo: () => done.push('undo'),
     redo: () => done.push('redo'),
-    interveneHere: async (words: string) => void done.push(words),
+    interveneHere: (words: string) => {
+      done.push(words);
+      return Promise.resolve(null);
+    },
   };
   runKeyAction({ key, shiftKey }, selection, { shown, act });
   return done;

@@ -137,16 +137,17 @@ const truths = new Map<string, ReturnType<typeof runStory>>();
 async function expectSettled(model: Model, tab: Tab): Promise<void> {
   await tab.settle();
   const { lab } = tab;
-  const { summary, recording } = truths.getOrInsertComputed(JSON.stringify(model.now), () =>
-    runStory(model.now),
-  );
+  const key = JSON.stringify(model.now);
+  const truth = truths.get(key) ?? runStory(model.now);
+  truths.set(key, truth);
+  const { summary, recording } = truth;
   expect([lab.progress.value, lab.request.value]).toEqual([null, model.now]);
   expect(lab.replay.value?.summary.digest).toBe(summary.digest);
   const { replay, i = 0, row } = lab.shown.value ?? {};
   const window = recording.window(replay?.store.windowOf(i) ?? 0);
   expect(row?.data).toEqual(window?.data[i - window.first]);
   expect(lab.explained.value !== null).toBe(summary.breach !== null);
-  if (lab.isFailure.value) expect(lab.causes.value).not.toBeNull();
+  expect(lab.isFailure.value && lab.causes.value === null).toBe(false);
   expect([lab.canUndo.value, lab.canRedo.value]).toEqual([model.past.length > 0, model.future.length > 0]);
 }
 

@@ -92,7 +92,8 @@ export class Simulation {
       // The worker itself answers all errors, so it has not started. The next request tries again.
       this.worker.addEventListener('error', (error) => {
         this.worker = null;
-        for (const id of [...this.listeners.keys()])
+        const unanswered = [...this.listeners.keys()];
+        for (const id of unanswered)
           this.hear({ type: 'failed', id: id ?? 0, message: error.message || null });
       });
       this.worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.hear(data));

@@ -5,6 +5,7 @@ import { lazy } from '../parts/lazy.tsx';
 import { countDrawing } from '../state/counters.ts';
 import type { Lab, Move, OfLab } from '../state/lab.ts';
 import { endOfMotion, SIGNS } from '../state/motionsShown.ts';
+import { stepEnds } from './stepEnds.ts';
 
 const TrafficControls = lazy(() => import('./TrafficControls.tsx').then((file) => file.TrafficControls));
 
@@ -67,8 +68,7 @@ function Progress({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value;
   const shown = lab.shown.value;
   const isFailure = lab.isFailure.value;
-  const played = lab.motions.value.map(({ to }) => to).filter((to) => to <= (lab.steps.value.at(-1) ?? 0));
-  const ends = [lab.firstRow.value, ...(isFailure ? played : lab.steps.value)];
+  const ends = [lab.firstRow.value, ...stepEnds(lab)];
   const row = lab.motion.value?.to ?? shown?.i ?? 0;
   const step = ends.slice(1).findLastIndex((end) => end <= row) + 1;
   // Of several causes in one step, the last has the sign.

@@ -25,12 +25,6 @@ export function quorumOf(lines: readonly SourcedLine[]): QuorumSystem {
 const without = (ids: readonly number[], left: readonly number[]): readonly number[] =>
   ids.filter((id) => !left.includes(id));
 
-/** @returns The voters without each of which no quorum is left. */
-export const neededIn = (system: QuorumSystem): readonly number[] =>
-  containsQuorum(system, system.voters)
-    ? system.voters.filter((id) => !containsQuorum(system, without(system.voters, [id])))
-    : [];
-
 /** Two voters with the same role can take each other's place in any quorum. */
 function roleOf(system: QuorumSystem, id: number): string {
   if (system.kind === 'majority') return String(system.voters.includes(id));

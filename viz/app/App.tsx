@@ -31,6 +31,9 @@ export function App({ lab }: OfLab): JSX.Element {
   useEffect(() => listenToDrops(lab), [lab]);
   const { language, theme, replay, progress, words } = lab;
   const screen = lab.screen.value;
+  const hasWork = lab.canUndo.value && screen !== 'embed';
+  // The reader can still save their work if the server of the page stops.
+  useEffect(() => void (hasWork && Promise.allSettled([import('./Menu.tsx')])), [hasWork]);
   const root = document.documentElement;
   root.lang = language.value;
   root.classList.toggle('projected', screen === 'present' && isProjector.value);

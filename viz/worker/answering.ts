@@ -86,6 +86,8 @@ export class Answering {
     const { stops, firsts } = recording;
     const run: RanRun = { summary, columns, stops, firsts, windows: firstWindows(finished, at) };
     say({ type: 'ran', id, run }, buffersOf(columns));
+    // The reader has changed something, and can still save that if the server of the page stops.
+    if (shown !== null) void Promise.allSettled([import('./savedStory.ts'), import('./exports.ts')]);
     if (summary.breach === null) return;
     const { explainBreach } = await import('./explanation.ts');
     await pause();

@@ -12,7 +12,7 @@ import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
 import { breaksAny, isStall, likeliestLast, symptomsIn, violatedIn } from './symptoms.ts';
 import { resumable } from './longRuns.ts';
-import { type Effects, graceEndUs, showing, withGrace } from './replays.ts';
+import { type Effects, graceEndUs, NOTHING, showing, withGrace } from './replays.ts';
 import { savedUs } from './savedStates.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import {
@@ -137,6 +137,12 @@ export function bugsToBlame(
   return found && confirmed(found, run, effects, budget, suspected);
 }
 
+const distinct = (sets: readonly (readonly string[])[]) => [
+  ...new Map(
+    sets.flatMap((set) => (set.length === 0 ? [] : [[set.toSorted().join(), set] as const])),
+  ).values(),
+];
+
 /** Two with another seed, and all with another speed of the disks. */
 const DELAYS_OF_BLAME = OTHER_DELAYS.filter((_, at) => [1, 4, 9, 16].includes(at));
 
@@ -174,8 +180,7 @@ export function confirmed(
   });
   // No list foresees all that a bug leads to. One that the story injects, and without which it stays sound, needs no known symptom.
   const injected = all.filter((name) => run.ensemble.variants.includes(name));
-  if (injected.length > 0) tries.push(injected);
-  const first = [...new Map(tries.map((one) => [one.toSorted().join(), one])).values()].find(staysAway);
+  const first = distinct([...tries, injected]).find(staysAway);
   if (first === undefined) return null;
   // For example, one bug loses a transaction, and a second brings it back on one server only.
   const isSecond = (name: string): boolean => breaksAny(name, violatedIn(failed)) && staysAway([name]);
@@ -299,12 +304,6 @@ export function verbsBehind(
   const without = { replay: showing({ names: [property], atUs }, budget), budget };
   return isInSteps && experiment({ ...sound, steps }, showingIt, without) === 'remains' ? [] : verbs;
 }
-
-/** In place of a step, it keeps the times of those that follow. */
-export const NOTHING = {
-  do: 'expect',
-  expectation: { kind: 'reached', properties: [], unless: null },
-} as const;
 
 /** @returns The story with the fixes of these bugs alone. */
 export function withFixOf({ names }: Pick<KnownBug, 'names'>, run: Story): Story {

@@ -83,3 +83,9 @@ export const showing =
   };
 
 const mayGoOn = ({ failure }: Played): boolean => failure?.property !== ASSERTION;
+
+/** In place of a step, it keeps the times of those that follow. */
+export const NOTHING = {
+  do: 'expect',
+  expectation: { kind: 'reached', properties: [], unless: null },
+} as const;

@@ -3,6 +3,7 @@ import type { ZabMessage } from '../../model/index.ts';
 import { isQuorum } from '../../model/properties/reference/quorums.ts';
 import type { LastingOutage } from '../../scenarios/run/harm/harm.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
+import { groupBy } from '../../sim/data/groupBy.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import { isPacket } from './origin.ts';
 import type { Past } from './past.ts';
@@ -57,38 +58,78 @@ const factOf = (setback: Setback, times: number): Statement =>
   setback.kind === 'heldVote' ? stated('heldVote', { ...setback, times }) : told(setback.line, times);
 
 /** One turn of the loop is told. It begins with the root, so each other series has its first setback after that. */
-function ofSeries(scene: Scene, root: Series, others: readonly Series[]): Argument {
+function ofSeries(scene: Scene, root: Series, all: readonly Series[]): Argument {
+  // A closed connection, and what a server does in the same event as the root, are no further causes.
+  const others = all.filter(
+    ([{ kind, row }]) => kind !== 'echo' && !root.some((setback) => setback.row.event === row.event),
+  );
   const lastRow = Math.min(...others.map((series) => series.at(-1)?.row.i ?? 0));
   const first = root.findLast(({ row }) => row.i < lastRow) ?? root.at(-1) ?? root[0];
-  const cause = first.kind === 'heldVote' ? [] : lastPacket(scene, first.row);
+  const packet = first.kind === 'timeout' || first.kind === 'echo' ? lastPacket(scene, first.row) : undefined;
+  // Without a packet, the two have not agreed on their roles.
+  const isApart = first.kind === 'timeout' && packet === undefined;
+  const moves = isApart ? lastMoves(scene, awaitedBy(scene, first.row), first.row.i).slice(-1) : [];
   const later = others
-    .slice(0, ORIGINS_MAX - cause.length)
+    .slice(0, ORIGINS_MAX - 1)
     .map((series) => ({ setback: series.find(({ row }) => row.i > first.row.i) ?? series[0], series }))
     .toSorted((a, b) => a.setback.row.i - b.setback.row.i)
     .map(({ setback, series }) => sentence(factOf(setback, series.length)));
   const rule = first.kind === 'heldVote' ? 'votesFlow' : 'getsLeader';
-  return brokenRule('progress', rule, [first.row.node], factOf(first, root.length), ...cause, ...later);
+  const servers = [packet?.silent ?? [], first.row.node].flat();
+  return brokenRule(
+    'progress',
+    rule,
+    servers,
+    factOf(first, root.length),
+    packet?.statement,
+    ...moves,
+    ...later,
+  );
 }
 
-/** @returns The last packet that a server has sent or got in its role before this row. Its receiver has the next move. */
-function lastPacket(
-  { past, servers }: Scene,
-  { node, i }: Pick<TraceRow, 'node' | 'i'>,
-): readonly Statement[] {
+/** @returns Those for which a server has waited in vain; itself, if it has chosen a leader that it cannot reach. */
+function awaitedBy({ servers }: Scene, { node, data }: TraceRow): readonly ProcessId[] {
+  const { leader } = data as { readonly leader?: ProcessId };
+  if (leader === undefined) return servers.filter((id) => id !== node);
+  return [servers.includes(leader) ? leader : node];
+}
+
+/** @returns The last packet that a server has sent or got in its role before this row, and its receiver if that has sent nothing back. */
+function lastPacket({ past, servers }: Scene, { node, i }: Pick<TraceRow, 'node' | 'i'>) {
   const since = past.last('stateChanged', node, i - 1)?.i ?? 0;
-  const row = past.rows
+  const packets = past.rows
     .slice(since, i)
-    .findLast(
-      (one) =>
-        one.kind === 'deliver' &&
-        [one.node, one.peer].includes(node) &&
-        [one.node, one.peer].every((id) => servers.includes(id)) &&
-        isPacket(one.data as ZabMessage),
+    .filter(({ kind, data }) => (kind === 'send' || kind === 'deliver') && isPacket(data as ZabMessage))
+    .filter(
+      (row) =>
+        [row.node, row.peer].includes(node) && [row.node, row.peer].every((id) => servers.includes(id)),
     );
-  if (row === undefined) return [];
-  return [
-    stated('lastPacket', { server: node, row, packet: (row.data as ZabMessage).type.toUpperCase() }, row),
-  ];
+  const row = packets.findLast(({ kind }) => kind === 'deliver');
+  if (row === undefined) return undefined;
+  const isAnswered = packets.some(
+    (sent) => sent.i > row.i && sent.node === row.node && sent.peer === row.peer,
+  );
+  const packet = (row.data as ZabMessage).type.toUpperCase();
+  const statement = stated('lastPacket', { server: node, row, packet, isAnswered }, row);
+  return { statement, silent: isAnswered ? undefined : row.node };
+}
+
+/** @returns That a quorum of the looking servers votes for one server, if it does. Then their count or their wait is wrong, and not their votes. */
+function agreedVote({ past, servers }: Scene): Statement | undefined {
+  const end = past.rows.length;
+  const votes = servers.flatMap((server) => {
+    const [round, change] = [past.last('roundStarted', server, end), past.last('voteChanged', server, end)];
+    if (round === undefined || past.last('stateChanged', server, end)?.data.to !== 'LOOKING') return [];
+    const [row, vote] = change && change.i > round.i ? [change, change.data.after] : [round, round.data.vote];
+    return vote ? { server, row, leader: vote.leader } : [];
+  });
+  for (const [leader, same] of groupBy(votes, (vote) => vote.leader)) {
+    const quorum = past.after(same[0].server, end).memory?.voters.active;
+    const backers = same.map(({ server }) => server);
+    const row = { t: Math.max(...same.map((vote) => vote.row.t)) };
+    if (quorum && isQuorum(quorum, backers)) return stated('agreedVote', { backers, leader, row, quorum });
+  }
+  return undefined;
 }
 
 /** Decisions with which a server moves towards a leader, or declines to. */
@@ -107,26 +148,47 @@ const MOVES = new Set([
   'leaderEstablished',
 ]);
 
+/** @returns The last move of each server before a row, in their order. */
+function lastMoves({ past, lines }: Scene, servers: readonly ProcessId[], end: number): readonly Statement[] {
+  // A server compares its own vote, too.
+  const isMove = ({ kind, i, node, data }: TraceRow): boolean =>
+    i < end && MOVES.has(kind) && lines.has(i) && (data as { readonly from?: unknown }).from !== node;
+  return servers
+    .flatMap((id) => lines.get(past.rows.findLast((row) => row.node === id && isMove(row))?.i ?? -1) ?? [])
+    .toSorted((a, b) => a.row - b.row)
+    .map((line) => stated('lastMove', { line }, { i: line.row }));
+}
+
+/** @returns That a looking server gets no vote from some of the others, if that is so in the second half of the outage. */
+function missedVotes({ past, servers, sinceUs }: Scene): Statement | undefined {
+  const end = past.rows.length;
+  const halfUs = (sinceUs + (past.rows.at(-1)?.t ?? 0)) / 2;
+  const votes = past.rows.filter(
+    ({ kind, data }) => kind === 'deliver' && (data as ZabMessage).type === 'notification',
+  );
+  for (const server of servers.filter((id) => past.last('stateChanged', id, end)?.data.to === 'LOOKING')) {
+    const lastFrom = (peer: ProcessId) =>
+      votes.findLast((row) => row.node === server && row.peer === peer)?.t ?? 0;
+    const silent = servers.filter((peer) => peer !== server && lastFrom(peer) < halfUs);
+    const row = { t: Math.max(sinceUs, ...silent.map(lastFrom)) };
+    if (silent.length > 0) return stated('missedVotes', { server, silent, row });
+  }
+  return undefined;
+}
+
 /** No attempt ends, so the last move of each server shows what it waits for. */
 function ofStandstill(scene: Scene, earlier: readonly Series[]): Argument {
-  const { past, lines, servers } = scene;
-  const moves = servers
-    .flatMap(
-      (id) => past.rows.findLast(({ node, kind, i }) => node === id && MOVES.has(kind) && lines.has(i)) ?? [],
-    )
-    .toSorted((a, b) => a.i - b.i)
-    .slice(-ORIGINS_MAX);
+  const { past, servers } = scene;
   const change = past.all('stateChanged').findLast(({ node }) => servers.includes(node));
   if (change === undefined) return [];
-  const end = { node: change.node, i: past.rows.length };
+  const end = past.rows.length;
   const setback = earlier[0]?.at(-1);
   const origins = [
-    ...(setback === undefined ? [] : [sentence(factOf(setback, 1))]),
-    ...moves
-      .flatMap(({ i }) => lines.get(i) ?? [])
-      .map((line) => stated('lastMove', { line }, { i: line.row })),
-    ...lastPacket(scene, end),
-  ];
+    setback && setback.kind !== 'ignoredVote' ? sentence(factOf(setback, 1)) : undefined,
+    ...lastMoves(scene, servers, end),
+    agreedVote(scene) ?? missedVotes(scene),
+    lastPacket(scene, { node: change.node, i: end })?.statement,
+  ].filter((origin) => origin !== undefined);
   const fact = stated('standstill', { servers, row: change });
   return brokenRule('progress', 'getsLeader', servers, fact, ...origins.slice(-ORIGINS_MAX));
 }

@@ -4,8 +4,8 @@ import { groupBy } from '../../sim/data/groupBy.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { Past } from './past.ts';
 
-/** In the order in which they explain each other: an attempt times out because a vote was late or a server has refused. */
-const KINDS = ['heldVote', 'refusal', 'timeout', 'echo'] as const;
+/** In the order in which they explain each other: an attempt times out because a vote was late or a server has refused. Servers rightly ignore many votes. */
+const KINDS = ['heldVote', 'refusal', 'timeout', 'ignoredVote', 'echo'] as const;
 
 export type Setback = { readonly row: TraceRow } & (
   | {
@@ -30,7 +30,17 @@ const REFUSALS = new Set([
 ]);
 const ENDS = new Set(['steppedDown', 'leaderLost', 'learnerDropped']);
 /** These only report what the other side has done. */
-const ECHOES = ['closed', 'reset', 'leaderEnds'];
+const ECHOES = ['closed', 'reset', 'leaderEnds', 'rendezvousTimeout', 'voterLooking'];
+const TIMEOUTS = [
+  'noEpochQuorum',
+  'noEpochAckQuorum',
+  'noNewLeaderQuorum',
+  'notSufficientFollowers',
+  'cannotConnect',
+  'timeout',
+  'readTimeout',
+  'proposalTimeout',
+];
 /** The finalize wait of an election: a vote that takes longer can change its outcome. */
 const HELD_US = 200_000;
 /** A thread takes its next item at once when its dial has failed. */
@@ -57,16 +67,12 @@ export function setbacksIn(
 
 const reasonOf = ({ data }: TraceRow): string => (data as { readonly reason?: string } | null)?.reason ?? '';
 
-function kindOf(row: TraceRow): 'refusal' | 'timeout' | 'echo' | null {
+function kindOf(row: TraceRow): Exclude<Setback['kind'], 'heldVote'> | null {
   const reason = reasonOf(row);
-  if (REFUSALS.has(row.kind) || (row.kind === 'notificationIgnored' && reason === 'notAVoter'))
-    return 'refusal';
+  if (REFUSALS.has(row.kind)) return 'refusal';
+  if (row.kind === 'notificationIgnored') return reason === 'notAVoter' ? 'ignoredVote' : null;
   if (!ENDS.has(row.kind)) return null;
-  return ECHOES.includes(reason)
-    ? 'echo'
-    : /timeout|connect|sufficient/i.test(reason)
-      ? 'timeout'
-      : 'refusal';
+  return ECHOES.includes(reason) ? 'echo' : TIMEOUTS.includes(reason) ? 'timeout' : 'refusal';
 }
 
 /** @param row - A thread takes an item from its queue. @param dial - The last dial of that server that has timed out. */

@@ -325,12 +325,16 @@ export const english = {
     `at ${moment(p.line.atUs)}, ${tell(p.line, 'en')}${inAll(p.times)}`,
   heldVote: (p: { row: At & { node: number }; posted: At; to: number; dialled: number; times: number }) =>
     `a vote from ${p.row.node} to ${p.to} waited from ${at(p.posted)} to ${at(p.row)}, while ${p.row.node} dialled ${p.dialled}, which did not answer${inAll(p.times)}`,
-  lastPacket: ({ server, row, packet }: Of & { row: At & Record<'node' | 'peer', number>; packet: string }) =>
-    `The last packet to or from ${server} was ${packet} from ${row.peer}, which ${row.node} received at ${at(row)}.`,
+  lastPacket: (p: Of & { row: At & Record<'node' | 'peer', number>; packet: string; isAnswered: boolean }) =>
+    `Until then, the last packet between ${p.server} and the others was ${p.packet} from ${p.row.peer}. ${p.row.node} received it at ${at(p.row)}${p.isAnswered ? '' : ', and sent nothing in reply'}.`,
+  agreedVote: (p: { backers: readonly number[]; leader: number; row: At; quorum: QuorumSystem }) =>
+    `Since ${at(p.row)}, ${p.leader} has had the votes of ${names(p.backers)}, which are a quorum of ${votersText(p.quorum)}, but their election has not ended.`,
+  missedVotes: (p: Of & { silent: readonly number[]; row: At }) =>
+    `${p.server} has received no vote from ${names(p.silent)} after ${at(p.row)}.`,
   standstill: (p: { servers: readonly number[]; row: At }) =>
     `${names(p.servers)} ${p.servers.length === 1 ? 'has not changed its role' : 'have not changed their roles'} since ${at(p.row)}`,
   lastMove: ({ line }: { line: Line }) =>
-    `The last decision of ${line.node}, at ${moment(line.atUs)}: ${tell(line, 'en')}.`,
+    `The latest decision of ${line.node} by then, at ${moment(line.atUs)}: ${tell(line, 'en')}.`,
 
   // Elections.
   won: (p: Of & { row: At; voters: readonly number[] }) =>

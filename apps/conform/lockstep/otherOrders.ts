@@ -5,7 +5,7 @@
 import { isLag } from '../../../model/server/vocabulary.ts';
 import { UNWATCHED } from '../../../scenarios/run/checkingOnly.ts';
 import { reaches } from '../../../scenarios/run/experiment.ts';
-import { NOTHING } from '../../../scenarios/run/knownBug.ts';
+import { NOTHING } from '../../../scenarios/run/replays.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { EVENTS_MAX } from '../../../scenarios/run/real/obstacles.ts';
 import { beginRun } from '../../../scenarios/run/run.ts';

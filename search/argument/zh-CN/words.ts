@@ -274,10 +274,13 @@ export const chinese: Translation<typeof english> = {
   happened: (p) => `在 ${moment(p.line.atUs)}，${tell(p.line, 'zh-CN')}${inAll(p.times)}`,
   heldVote: (p) =>
     `${p.row.node} 发给 ${p.to} 的一张选票从 ${at(p.posted)} 等到 ${at(p.row)}，其间 ${p.row.node} 在连接没有应答的 ${p.dialled}${inAll(p.times)}`,
-  lastPacket: ({ server, row, packet }) =>
-    `${server} 收发的最后一个包是 ${row.peer} 的 ${packet}，${row.node} 在 ${at(row)} 收到了它。`,
+  lastPacket: ({ server, row, packet, isAnswered }) =>
+    `在此之前，${server} 与其他服务器之间的最后一个包是 ${row.peer} 的 ${packet}。${row.node} 在 ${at(row)} 收到了它${isAnswered ? '' : '，但没有任何回复'}。`,
+  agreedVote: (p) =>
+    `从 ${at(p.row)} 起，${p.leader} 就有 ${names(p.backers)} 的选票，已是 ${votersText(p.quorum)} 的法定人数，但它们的选举没有结束。`,
+  missedVotes: (p) => `${p.server} 在 ${at(p.row)} 之后没有收到过 ${names(p.silent)} 的选票。`,
   standstill: (p) => `${names(p.servers)} 从 ${at(p.row)} 起就没有改变过角色`,
-  lastMove: ({ line }) => `${line.node} 最后的决定在 ${moment(line.atUs)}：${tell(line, 'zh-CN')}。`,
+  lastMove: ({ line }) => `${line.node} 此前最后的决定在 ${moment(line.atUs)}：${tell(line, 'zh-CN')}。`,
 
   won: (p) =>
     `${p.server} 在 ${at(p.row)} ${p.voters.length === 1 ? '只凭自己的选票' : `凭 ${names(p.voters)} 的选票`}当选。`,

@@ -128,7 +128,7 @@ describe('a lost disk', () => {
         { at: '2s', write: { through: 3, path: '/x', value: '1' } },
         { at: '3s', kill: [2, 3] },
         { at: '3s', restoreDisk: 3, asOf: '1.5s' },
-        { at: '4s', start: 2 },
+        { at: '4s', start: [2, 3] },
       ],
       until: '10s',
     });
@@ -156,6 +156,26 @@ describe('an outage', () => {
       );
     expect([hasRow('post', postedS), hasRow('refused', sentS, 2)]).toEqual([true, true]);
     expect(textsOf([given(step)]).join(' ')).toMatch(/1 gives up on 3.*3 gives up leading/);
+  });
+
+  it('names each server that has ended itself, if too few are left', () => {
+    const scenario = resolveScenario({
+      zablab: 3,
+      ensemble: { servers: 3 },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '1s', write: { path: '/a', value: '1' } },
+        { at: '2s', kill: 'all' },
+        { at: '2s', flipByte: [1, 2], of: { record: 1 } },
+        { at: '3s', start: 'all' },
+      ],
+      until: '20s',
+    });
+    const texts = textsOf(withOutage(scenario, harmsOf(scenario), []));
+    expect(texts).toEqual([
+      expect.stringMatching(/^The servers of a quorum must keep running, but at 3\.000 s, 1 /),
+      expect.stringMatching(/^At 3\.000 s, 2 /),
+    ]);
   });
 
   it('says that a leader which waited for its followers was killed', () => {

@@ -178,8 +178,8 @@ export function confirmed(
     const alone = others(bugs, all).flatMap((name) => (breaksAny(name, some) ? [[name]] : []));
     return own.length === 0 ? alone : [[...own, ...more], ...alone];
   });
-  // No list foresees all that a bug leads to. One that the story injects, and without which it stays sound, needs no known symptom.
-  const injected = all.filter((name) => run.ensemble.variants.includes(name));
+  // No list foresees each violation that a bug leads to. So an injected bug needs no known symptom, unless a false step points elsewhere.
+  const injected = effects.step ? [] : all.filter((name) => run.ensemble.variants.includes(name));
   const first = distinct([...tries, injected]).find(staysAway);
   if (first === undefined) return null;
   // For example, one bug loses a transaction, and a second brings it back on one server only.

@@ -7,11 +7,20 @@ import type { Scenario } from '../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../scenarios/story/resolve/resolve.ts';
 import { inquire, type Inquiry } from './damage/inquiry.ts';
 import { seedOfCase } from './fuzz/fuzzCase.ts';
-import { fuzzLoop, type Runs } from './fuzzLoop.ts';
+import { fuzzLoop, hasFewest, type Runs } from './fuzzLoop.ts';
+import { isClientGuarantee } from './guarantees/guarantee.ts';
 import type { Progress } from './shrink/search.ts';
 import type { Shrunk } from './shrink/shrink.ts';
 import { type Drawn, type Exhibit, type Listed, SHRINK_ATTEMPTS_MAX, type Subject } from './subject.ts';
-import { accountOfTally, type FailureGroup, groupOf, NO_RUNS, type Tally, tallyOf } from './tally.ts';
+import {
+  accountOfTally,
+  counterexamplesToShow,
+  type FailureGroup,
+  groupOf,
+  NO_RUNS,
+  type Tally,
+  tallyOf,
+} from './tally.ts';
 
 export interface SearchPlan extends Pick<Runs, 'endsAtFailure'> {
   readonly seed: string;
@@ -23,8 +32,10 @@ export interface SearchPlan extends Pick<Runs, 'endsAtFailure'> {
   readonly isChosen?: boolean;
   /** Only the failure that leads to this harm is reported. */
   readonly find?: HarmName | null;
-  /** Each single fault is tried. Only a failure that leads to a harm is reported. */
+  /** Of a story or a `zoo.cfg`. Without `find`, its search gives the table of guarantees. */
   readonly listed?: Listed | undefined;
+  /** The search ends after the last single fault. */
+  readonly isEachFault?: boolean;
   /** How far a failure is examined; by default it is shrunk. */
   readonly failures?: 'counted' | 'explained' | 'shrunk';
 }
@@ -108,20 +119,23 @@ export async function inThisThread(
   let tally = NO_RUNS;
   for await (const chunk of fuzzLoop(subject, { campaign: seed, from: first, count: runs, endsAtFailure })) {
     tally = tallyOf(chunk);
-    if (!(await goesOn(tally))) break;
+    if (hasFewest(tally, first + tally.runs, subject.listed) || !(await goesOn(tally))) break;
   }
   return tally;
 }
 
 /** A search for a harm or a bug shows only what it has ended at, unless the user has chosen a run without it. */
 function groupsToShow(
-  { find = null, listed, isChosen, failures }: SearchPlan,
+  { find = null, isChosen, failures }: SearchPlan,
   tally: Tally,
 ): readonly FailureGroup[] {
   if (failures === 'counted') return [];
   const last = tally.harmed ?? tally.last;
   if (last !== undefined) return [groupOf(last)];
-  return (find === null && listed === undefined) || isChosen === true ? tally.groups : [];
+  const rows = counterexamplesToShow(tally).map((found) =>
+    groupOf(isClientGuarantee(found.broken.name) ? found : { ...found, harm: found.broken.name }),
+  );
+  return find === null || isChosen === true ? [...tally.groups, ...rows] : [];
 }
 
 type Shortened = Omit<Found, 'story' | 'examined'>;

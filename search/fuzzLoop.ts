@@ -3,8 +3,16 @@ import { asOneRun, together } from '../scenarios/run/account/account.ts';
 import { inRun } from '../scenarios/run/account/knownBugRuns.ts';
 import { isUneventful } from './overlap/facts.ts';
 import { playPreferringExact } from './preferExact.ts';
-import { type Outcome, STUCK, type Subject } from './subject.ts';
-import { type Chunk, type Counts, countsOf, type FoundFailure, mergeCounts, NO_COUNTS } from './tally.ts';
+import { type Listed, type Outcome, STUCK, type Subject } from './subject.ts';
+import {
+  type Chunk,
+  type Counts,
+  countsOf,
+  type FoundFailure,
+  mergeCounts,
+  NO_COUNTS,
+  type Tally,
+} from './tally.ts';
 
 /** Consecutive runs of a search. */
 export interface Runs {
@@ -21,6 +29,10 @@ export interface Runs {
 export const isLast = (found: FoundFailure): boolean =>
   found.isLast ?? (found.harm !== undefined || found.failure.property === STUCK);
 
+/** A harm with several faults ends the search of a story once no single fault is left. @param next - The number of the next run. */
+export const hasFewest = ({ harmed }: Tally, next: number, listed: Listed | undefined): boolean =>
+  harmed !== undefined && next >= (listed?.runs ?? 0);
+
 /** @returns After each run, all runs so far. */
 export async function* fuzzLoop(subject: Subject, runs: Runs): AsyncGenerator<Chunk & Counts> {
   let chunk: Chunk & Counts = { ...NO_COUNTS, from: runs.from, digests: [], failures: [] };
@@ -32,16 +44,19 @@ export async function* fuzzLoop(subject: Subject, runs: Runs): AsyncGenerator<Ch
 }
 
 function withRun(chunk: Chunk & Counts, outcome: Outcome): Chunk & Counts {
-  const { failure, failed, harm, overlap, isLast: ends = false } = outcome;
+  const { failure, failed, harm, overlap, fewest, isLast: ends } = outcome;
   const { failures, account = [], overlaps = [] } = chunk;
   const index = chunk.from + chunk.runs;
   // Only the first of each property is shrunk.
   const isNew =
-    harm !== undefined || ends || !failures.some((one) => one.failure.property === failure?.property);
+    harm !== undefined ||
+    ends === true ||
+    !failures.some((one) => one.failure.property === failure?.property);
   const more = {
     ...(failed && isNew && { drawn: failed }),
     ...(harm && { harm }),
-    ...(ends && { isLast: ends }),
+    ...(ends !== undefined && { isLast: ends }),
+    ...(fewest !== undefined && { fewest }),
   };
   return {
     ...chunk,

@@ -12,14 +12,14 @@ const MORE_RUNS = 25;
 export async function playPreferringExact(subject: Subject, campaign: string, run: number): Promise<Outcome> {
   const drawn = subject.draw(seedOfCase(campaign, run));
   const first = await subject.play(drawn);
-  if (first.harm === undefined || isExact(first, drawn)) return first;
+  // The search of a story prefers the fewest faults.
+  if (first.harm === undefined || subject.listed || isExact(first, drawn)) return first;
   let { events } = first;
-  for (let next = run + 1; next <= run + MORE_RUNS && next < (subject.listed?.runs ?? Infinity); next++) {
+  for (let next = run + 1; next <= run + MORE_RUNS; next++) {
     const other = subject.draw(seedOfCase(campaign, next));
     const { failed = other, ...outcome } = await subject.play(other);
     events += outcome.events;
-    if (outcome.harm !== undefined && isExact(outcome, failed))
-      return { ...outcome, failed, events, ...(first.levels && { levels: first.levels }) };
+    if (outcome.harm !== undefined && isExact(outcome, failed)) return { ...outcome, failed, events };
   }
   return { ...first, events };
 }

@@ -28,18 +28,18 @@ export interface Drawn {
   readonly program?: string;
   /** The seed of a guided run, or of one with claims. Its steps are drawn while it is played, and a story that fails is `Outcome.failed`. */
   readonly guided?: string;
-  /** Its number in the list of its case, if that is not the number in its seed. */
-  readonly ofList?: number;
+  /** The seed of the run, in the search of a story. The cases of a story number their runs by themselves. */
+  readonly ofRun?: string;
   /** The seed of the run of which this story is a branch. */
   readonly branchOf?: string;
-  /** No fault is added after a violation. */
+  /** No fault is added after its violation: the search has tried that, or the story has its harm. */
   readonly isNotContinued?: boolean;
   /** It is played again with fixes, only to see whether it fails. */
   readonly isReplay?: boolean;
   /** Only the result of its program counts, and no property of the servers. */
   readonly ignoresViolations?: boolean;
-  /** Why its failure fails the search, which a shorter story must keep. `new`: it remains with all known bugs fixed. `before`: the story without the steps that lead to the harm. */
-  readonly cause?: 'new' | { readonly bug: string } | { readonly harm: HarmName; readonly before: Scenario };
+  /** Why its failure fails the search, which a shorter story must keep. `new`: it remains with all known bugs fixed. */
+  readonly cause?: 'new' | { readonly bug: string };
   /** The user has chosen a run that its search counts under a known bug. Its report keeps that bug and its harm. */
   readonly judgement?: Judgement;
   /** Which case of a story it is; or the seed of a run that is played in each case. */
@@ -107,8 +107,10 @@ export interface Outcome {
   /** Null where recovery was not checked. */
   readonly convergence: Convergence | null;
   readonly isCutShort: boolean;
-  /** If it has a failure, no later run is wanted. */
+  /** If it has a failure, no later run is wanted. False: not even after a harm. */
   readonly isLast?: boolean;
+  /** In the search of a story for a harm: the number of added faults. */
+  readonly fewest?: number;
   /** The run that has the failure, if it is not the one that was drawn. */
   readonly failed?: Drawn;
   /** Of a run with many branches: those that have failed in other ways. */
@@ -146,17 +148,21 @@ export interface Exhibit {
   /** What else the story is run with. */
   readonly parts?: RunParts;
   /** If a built-in property has failed: what the claims of the user make of the same story, with all its added requests. */
-  readonly claims?: 'held' | 'violated' | undefined;
+  readonly claims?: 'held' | 'violated' | 'unknown' | undefined;
   /** If a claim has failed: the bug of the release behind that. */
   readonly knownBug?: KnownBug | null | undefined;
   /** Where a program of the user has failed: `12:3`, or `lib/lock.ts:12:3`. */
   readonly place?: string | null;
 }
 
-/** What a search of each single fault varies. */
+/** The single faults of a story, and the runs of its search. */
 export interface Listed {
   /** So many runs have all the faults. */
   readonly runs: number;
+  /** So many come before the first random one. */
+  readonly plannedRuns: number;
+  /** So many give the table of guarantees, unless the user sets a budget. */
+  readonly defaultRuns: number;
   readonly faults: number;
   readonly kinds: readonly string[];
   readonly servers: readonly number[];
@@ -166,7 +172,7 @@ export interface Listed {
 }
 
 export interface Subject {
-  /** Only of a search that ends by itself. */
+  /** Only of the search of a story or a `zoo.cfg` for its guarantees. */
   readonly listed?: Listed;
   readonly faultLimits?: FaultLimits;
   /** The same seed gives the same run everywhere. */
@@ -177,8 +183,12 @@ export interface Subject {
   readonly spanFrom?: (run: number) => Span;
   /** @param watching - The run of a program does not follow it. */
   play(drawn: Drawn, watching?: Watching): Outcome | Promise<Outcome>;
-  /** Only of a story of the user. @returns The run with the steps that lead from the violation of this bug to a harm, if some are found. */
-  readonly toHarm?: (failed: Drawn, failure: Failure, bug: string) => Drawn | null;
+  /** Only of a story of the user. @param bug - The known one behind the failure. @returns The harms that the run has, or can be continued to. */
+  readonly toHarms?: (
+    failed: Drawn,
+    failure: Failure,
+    bug: string | null,
+  ) => NonNullable<Outcome['counterexamples']>;
   /** @returns Null if the run does not fail in this way. */
   readonly shrink: (
     drawn: Drawn,

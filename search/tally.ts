@@ -4,7 +4,7 @@ import { type Account, type Entry, together } from '../scenarios/run/account/acc
 import { failureEntry, PROPERTIES_JUDGED } from '../scenarios/run/account/accountOf.ts';
 import type { Failure } from '../scenarios/run/failure.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';
-import { type Broken, kindOfBroken } from './guarantees/guarantee.ts';
+import { type Broken, isClientGuarantee, kindOfBroken, worthShowing } from './guarantees/guarantee.ts';
 import { mergeOverlaps, type OverlapTally, overlapsOf, type RunOverlaps } from './overlap/tally.ts';
 import {
   type Drawn,
@@ -84,8 +84,10 @@ export interface FoundFailure {
   readonly drawn?: Drawn;
   /** In a search for a harm: it has led to that harm. */
   readonly harm?: HarmName;
-  /** The search was for such a failure. */
-  readonly isLast?: true;
+  /** The search was for such a failure. False: it goes on for a harm with fewer faults. */
+  readonly isLast?: boolean;
+  /** In the search of a story for a harm: the number of added faults. */
+  readonly fewest?: number;
   /** Only in results of 0.6.0: it is listed, and has not failed its search. */
   readonly isTolerated?: true;
   /** Only of a run that stands in the table of guarantees. */
@@ -126,7 +128,7 @@ export interface Tally extends Counts {
   readonly entries: readonly { readonly from: number; readonly entry: Entry }[];
   /** In the order of their first runs. */
   readonly groups: readonly FailureGroup[];
-  /** The first failure that has led to the harm of the search. */
+  /** The failure that has led to the harm of the search: the first of those with the fewest faults. */
   readonly harmed?: FoundFailure | undefined;
   /** The failure at which a search for a bug, or for any failure, has ended. */
   readonly last?: FoundFailure | undefined;
@@ -159,7 +161,8 @@ export function countsOf(index: number, run: Outcome): Counts {
     slowestRun: end?.kind === 'recoverable' ? index : undefined,
     slowestTickTime: end?.kind === 'recoverable' ? end.tickTime : undefined,
     levels: run.levels && joinedLevels([...run.levels]),
-    counterexamples: run.counterexamples && fewestOf(run.counterexamples.map((found) => ({ ...found, index }))),
+    counterexamples:
+      run.counterexamples && fewestOf(run.counterexamples.map((found) => ({ ...found, index }))),
     tried: run.tried,
   };
 }
@@ -218,8 +221,8 @@ export function tallyOf(chunk: Chunk): Tally {
     counterexamples: chunk.counterexamples,
     tried: chunk.tried,
     groups: joinedGroups(failures.map(groupOf)),
-    harmed: failures.find(({ harm }) => harm !== undefined),
-    last: failures.find(({ isLast }) => isLast),
+    harmed: failures.filter(({ harm }) => harm !== undefined).toSorted(byFewest)[0],
+    last: failures.find(({ isLast, fewest }) => isLast && fewest === undefined),
     overlaps: overlaps && overlapsOf(runs, overlaps),
   });
 }
@@ -234,12 +237,22 @@ export const merge = (...all: readonly Tally[]): Tally =>
       (one, { entry }) => ({ ...one, entry: together([one.entry, entry])[0] ?? entry }),
     ),
     groups: joinedGroups(all.flatMap(({ groups }) => groups)),
-    harmed: ofAll(all, 'harmed', earlier),
+    harmed: ofAll<'harmed', FoundFailure>(all, 'harmed', (a, b) => (byFewest(a, b) < 0 ? a : b)),
     last: ofAll(all, 'last', earlier),
     overlaps: ofAll(all, 'overlaps', mergeOverlaps),
   });
 
-export const accountOfTally = ({ entries }: Tally): Account => together(entries.map(({ entry }) => entry));
+/** @returns The runs that the table of guarantees shows. */
+export const counterexamplesToShow = ({ counterexamples = [] }: Counts): readonly Counterexample[] =>
+  worthShowing(counterexamples, ({ broken }) => broken);
+
+export const accountOfTally = (tally: Tally): Account =>
+  together(
+    tally.entries.map(({ entry }) => entry),
+    counterexamplesToShow(tally).flatMap(({ broken, failure }) =>
+      broken.excuse === undefined && !isClientGuarantee(broken.name) ? failureEntry(failure) : [],
+    ),
+  );
 
 const fewestOf = (all: Counterexample[]): readonly Counterexample[] =>
   joined(
@@ -322,6 +335,9 @@ function sumsOf<Key extends string>(all: readonly Readonly<Record<Key, number>>[
   }
   return Object.fromEntries(sums.values()) as Record<Key, number>;
 }
+
+const byFewest = (a: FoundFailure, b: FoundFailure): number =>
+  (a.fewest ?? 0) - (b.fewest ?? 0) || a.index - b.index;
 
 const earlier = (a: FoundFailure, b: FoundFailure): FoundFailure => (a.index < b.index ? a : b);
 

@@ -17,7 +17,7 @@ import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
 import type { SearchPlan } from '../../search/driver.ts';
 import type { CampaignResult } from './summary.ts';
-import { isLast } from '../../search/fuzzLoop.ts';
+import { hasFewest, isLast } from '../../search/fuzzLoop.ts';
 
 export interface Campaign extends SearchPlan {
   /** Null: the pool has the subject. */
@@ -283,10 +283,10 @@ class CampaignRun {
     this.hasGaps ||= chunk.runs > 0 && chunk.from !== this.counted;
     if (chunk.runs > 0) this.counted = chunk.from + chunk.runs;
     this.fault ??= chunk.fault;
-    this.hasEnded = chunk.failures.some(isLast);
-    if (this.hasEnded) requestStop(this.stop);
     const broken = this.tally.groups.length;
     this.tally = merge(this.tally, tallyOf(chunk));
+    this.hasEnded = chunk.failures.some(isLast) || hasFewest(this.tally, this.counted, this.setting.listed);
+    if (this.hasEnded) requestStop(this.stop);
     for (const digest of chunk.digests) this.hash.update(digest);
     for (const remark of badIn(chunk.account ?? []))
       if (remark.isAsWritten === true) this.listeners.onFailedAsWritten?.(remark);

@@ -117,6 +117,7 @@ export function readSearch(typed: CampaignOptions) {
   const passed: Pick<Given, 'find' | 'search'> = Object.fromEntries(Object.entries(given).filter(isPassed));
   return {
     ...given,
+    seed,
     bug,
     find,
     settings,
@@ -124,7 +125,7 @@ export function readSearch(typed: CampaignOptions) {
     passed: {
       ...passed,
       ...faultLimitsOf(typed),
-      ...(isEach && { eachFault: seed }),
+      ...(isEach && { isEachFault: true }),
       ...(bug !== null && { asked: namesOfBug(bug) }),
       ...(given.only !== undefined && { isChosen: true }),
       ...(given.only?.bug !== undefined && { chosenBug: given.only.bug }),
@@ -188,7 +189,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   };
 }
 
-/** @param listed - Of `--runs all`. @throws InputError about the first wrong option. */
+/** @param listed - Of a story or a `zoo.cfg`. @throws InputError about the first wrong option. */
 export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?: Listed): Limits {
   const {
     seed = '1',
@@ -199,13 +200,14 @@ export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?:
     workers,
   } = valuesOf(searchOptions, typed);
   const only = chosen?.run;
-  const usual = find === undefined ? DEFAULT_RUNS : isForOverlaps ? RUNS_FOR_OVERLAPS : RUNS_TO_FIND;
+  const ofTable = listed?.defaultRuns ?? DEFAULT_RUNS;
+  const usual =
+    find === undefined ? ofTable : isForOverlaps ? RUNS_FOR_OVERLAPS : Math.max(ofTable, RUNS_TO_FIND);
+  const each = typed.runs === 'all' ? listed : undefined;
   if (typed.runs === 'all' && !listed) throw new InputError(guidedMessage('each.needsStory'));
-  if (listed) numberOf('--only', only?.toString(), 0, listed.runs - 1);
+  if (each) numberOf('--only', only?.toString(), 0, each.runs - 1);
   else if (typed.runs !== undefined && only !== undefined) throw conflict('--runs', '--only');
-  const all = listed
-    ? Math.max(listed.runs, shard.count)
-    : numberOf('--runs', typed.runs, shard.count, RUNS_MAX);
+  const all = each ? Math.max(each.runs, shard.count) : numberOf('--runs', typed.runs, shard.count, RUNS_MAX);
   const asked = only === undefined ? (all ?? usual) : 1;
   const plan = { from: only ?? 0, runs: forMs === Infinity ? asked : null, shard };
   const part = partOf(plan.runs ?? RUNS_MAX, shard);
@@ -213,7 +215,7 @@ export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?:
   const accept = acceptedBugs(typed.accept);
   const threads = {
     workers: Math.min(workers ?? availableParallelism(), runs),
-    savesThreads: workers === undefined && !listed,
+    savesThreads: workers === undefined && !each,
   };
   return {
     seed,
@@ -224,6 +226,7 @@ export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?:
     plan,
     accept,
     ...(listed && { listed }),
+    ...(each && { isEachFault: true }),
     ...threads,
   };
 }

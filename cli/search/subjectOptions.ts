@@ -1,12 +1,11 @@
 /** What a campaign searches, as plain data for threads and queues. */
-import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { ProfileOptions } from '../../search/defaultSubject.ts';
 import type { ClientsOptions } from '../../search/programs/builtIn.ts';
 import type { Question } from '../../search/subjects/asking.ts';
 import type { StoryOptions } from '../../search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
 import type { Program } from '../live/programs/bundle.ts';
-import type { Case } from '../../search/subjects/cases.ts';
+import type { GuaranteeOptions } from '../../search/guarantees/guaranteeSearch.ts';
 
 /** A module of the user: a program or an invariant. */
 interface CodeOptions extends Pick<StoryOptions, 'find' | 'isFull'> {
@@ -21,10 +20,6 @@ export type SubjectOptions = Pick<StoryOptions, 'accept' | 'verbs' | 'maxFaults'
   (
     | (ProfileOptions & Pick<Question, 'endsAtBug'>)
     | (ClientsOptions & { readonly profile: 'clients' })
-    | (StoryOptions & {
-        readonly story: Scenario;
-        readonly cases?: readonly Case[];
-        readonly skipsOverlaps?: true;
-      })
+    | GuaranteeOptions
     | CodeOptions
   );

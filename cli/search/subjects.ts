@@ -12,6 +12,7 @@ import { storySubject } from '../../search/subjects/stories.ts';
 import { playProgram } from '../live/programs/playProgram.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
+import { guaranteeSearch } from '../../search/guarantees/guaranteeSearch.ts';
 import { overCases } from '../../search/subjects/cases.ts';
 import { asking } from '../../search/subjects/asking.ts';
 import { tellingLimits } from './faultOptions.ts';
@@ -27,9 +28,7 @@ export function subjectOf(options: SubjectOptions, onFailedAsWritten?: OnRemark)
   const subject =
     'code' in options
       ? plainSubject(options)
-      : newSubject(options, onFailedAsWritten).then((runs) =>
-          tellingLimits(asking(runs, { ...options, about: 'story' in options ? 'harms' : 'model' }), options),
-        );
+      : newSubject(options, onFailedAsWritten).then((runs) => tellingLimits(runs, options));
   last = { key, subject };
   // The file may be there next time.
   subject.catch(() => {
@@ -43,19 +42,23 @@ const isForSplitBrain = (options: SubjectOptions): boolean =>
   ('find' in options && options.find === 'split-brain');
 
 async function newSubject(options: SubjectOptions, onFailedAsWritten?: OnRemark): Promise<Subject> {
-  const subject = await plainSubject(options, onFailedAsWritten);
-  if (!isForSplitBrain(options) || subject.listed || 'skipsOverlaps' in options) return subject;
-  return withOverlaps(subject, {
-    isHarmSought: 'find' in options && options.find === 'split-brain',
-    ...('story' in options && { expected: breachesOf(resolveScenario(options.story).run) }),
-  });
+  const withLeaders = (subject: Subject): Subject =>
+    !isForSplitBrain(options) || 'isEachFault' in options || 'isAlone' in options
+      ? subject
+      : withOverlaps(subject, {
+          isHarmSought: 'find' in options && options.find === 'split-brain',
+          ...('story' in options && { expected: breachesOf(resolveScenario(options.story).run) }),
+        });
+  if (!('story' in options))
+    return asking(withLeaders(await plainSubject(options)), { ...options, about: 'model' });
+  if (options.seed !== undefined) return guaranteeSearch(options, onFailedAsWritten, withLeaders);
+  const runs = overCases(options, (story, label) =>
+    storySubject(story, options, (remark) => onFailedAsWritten?.({ ...remark, ...(label && { label }) })),
+  );
+  return asking(withLeaders(runs), { ...options, about: 'harms' });
 }
 
-async function plainSubject(options: SubjectOptions, onFailedAsWritten?: OnRemark): Promise<Subject> {
-  if ('story' in options)
-    return overCases(options, (story, label) =>
-      storySubject(story, options, (remark) => onFailedAsWritten?.({ ...remark, ...(label && { label }) })),
-    );
+async function plainSubject(options: Exclude<SubjectOptions, { readonly story: unknown }>): Promise<Subject> {
   if ('profile' in options)
     return options.profile === 'clients'
       ? clientsSubject(options, playProgram)

@@ -7,9 +7,9 @@ import { knownBugsOfHarm } from '../damage/mistake.ts';
 import type { Examined, Found, SearchPlan } from '../driver.ts';
 import { beginsFault } from '../faultLimits.ts';
 import { type Precaution, precautionsFor, shifted, withoutProcedure } from '../fewest/alternatives.ts';
-import { EVENTS_OF_RUN, LEVELS_MAX } from '../fewest/levelSearch.ts';
+import { LEVELS_MAX } from '../fewest/levelSearch.ts';
 import { harmAfter, seedsWithHarm, withTimeToSpare } from '../fewest/windows.ts';
-import { LEVEL_RUNS } from '../guided/spans.ts';
+import type { GuaranteeOptions } from '../guarantees/guaranteeSearch.ts';
 import { withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
 import { isValid } from '../shrink/removeContradictions.ts';
 import { withoutClaims } from '../shrink/shrink.ts';
@@ -31,7 +31,7 @@ export interface Searching {
 
 export interface OtherSearch {
   readonly name: 'without-procedure' | 'procedure' | 'precaution';
-  readonly options: StoryOptions & { readonly story: Scenario };
+  readonly options: GuaranteeOptions;
   readonly runs: number;
 }
 
@@ -103,7 +103,8 @@ export class OtherSearches {
     this.searching = searching;
     this.own = withoutClaims(ofFile ?? withSteps(story, story.steps.slice(0, drawn.kept)));
     this.drawn = { ...drawn, story };
-    this.level = group.first.index < LEVEL_RUNS ? Math.max(1, faultsOf(drawn)) : null;
+    this.level =
+      group.first.index < (searching.plan.listed?.plannedRuns ?? 0) ? Math.max(1, faultsOf(drawn)) : null;
   }
 
   /** The answers that replays of the story give. The user gets the command of the search that would test the precaution. */
@@ -124,8 +125,7 @@ export class OtherSearches {
     const precaution = await this.searchedPrecaution(isOfEnsemble);
     yield precaution;
     // The procedure may do the harm without that bug, too.
-    if (!foundWithout && precaution.change === null && this.left >= LEVEL_RUNS * EVENTS_OF_RUN)
-      yield* this.beyond(own);
+    if (!foundWithout && precaution.change === null) yield* this.beyond(own);
   }
 
   private replayWithoutProcedure(): About<'procedure'> {
@@ -208,8 +208,8 @@ export class OtherSearches {
   }
 
   /**
-   * A search goes to the end of the level of the harm, or twice as far as the guided search went. Without the procedure it has one more level,
-   * and with bugs set aside all. A precaution gets more runs, because it may make the story longer.
+   * A search has as many runs as come before the random ones, or twice as many as this search needed. Without the procedure it has one more
+   * level, and with bugs set aside all.
    * @returns The search, and its result for as long as it is not done.
    */
   private planned(story: Scenario, name: OtherSearch['name'], bugs: readonly string[] = []) {
@@ -218,13 +218,22 @@ export class OtherSearches {
     const more = bugs.length > 0 ? LEVELS_MAX : Number(name === 'without-procedure');
     const maxFaults =
       level === null ? given.maxFaults : Math.min(given.maxFaults ?? LEVELS_MAX, LEVELS_MAX, level + more);
-    const done = found.group.first.index + 1;
-    const isWhole =
-      maxFaults === given.maxFaults || (name === 'precaution' && this.left >= LEVEL_RUNS * EVENTS_OF_RUN);
-    const ofLevel = isWhole ? LEVEL_RUNS : Math.max(done, ((maxFaults ?? 0) * LEVEL_RUNS) / LEVELS_MAX);
-    const runs = level === null ? 2 * done : ofLevel;
+    const runs =
+      level === null ? 2 * (found.group.first.index + 1) : (searching.plan.listed?.plannedRuns ?? 0);
     const accept = [...new Set([...(given.accept ?? []), ...bugs])];
-    const search = { name, runs, options: { story, find, verbs: given.verbs, maxFaults, accept } };
+    const search = {
+      name,
+      runs,
+      options: {
+        story,
+        find,
+        verbs: given.verbs,
+        maxFaults,
+        accept,
+        seed: searching.plan.seed,
+        isAlone: true,
+      },
+    };
     const command = searching.commandOf?.(search) ?? null;
     const result: Result = {
       found: null,
@@ -243,10 +252,11 @@ export class OtherSearches {
     name: OtherSearch['name'],
     bugs?: readonly string[],
   ): Promise<Result> {
-    const { harm: find, level, searching } = this;
+    const { harm: find, found, searching } = this;
     const { search, result } = this.planned(story, name, bugs);
-    const ofLevels = EVENTS_OF_RUN * Math.min(search.runs, LEVEL_RUNS);
-    const expected = ofLevels + (level === null ? 3 * Math.max(0, searching.events - ofLevels) : 0);
+    const expected =
+      (searching.events * search.runs) /
+      Math.max(found.group.first.index + 1, searching.plan.listed?.runs ?? 0);
     const tally = expected <= this.left ? await searching.play(search) : null;
     if (tally === null) return result;
     this.left -= tally.events;

@@ -1,21 +1,28 @@
-/** Searches a user's story for a harm with one fault, then with two, and so on (docs/decisions/0069-the-fewest-faults.md). */
-import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+/** Searches a user's story for harms with one fault, then with two, and so on (docs/decisions/0069-the-fewest-faults.md). */
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { addedVerbs, diskVerbs, drawAddedAt, endingIn } from '../added/faults.ts';
 import type { Frame } from '../added/frame.ts';
+import type { Aim } from '../guarantees/order.ts';
 import { noteworthyIn } from '../guided/abstractStates.ts';
 import { Branch, type Point } from '../guided/branch.ts';
-import { LEVEL_RUNS } from '../guided/spans.ts';
 import { MODE } from '../guided/standing.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import type { Level } from '../subject.ts';
 import { hasTwoQuorums, type Look, lookAt, rolesIn } from './likeness.ts';
 import { type NextFault, nextFaults } from './nextFaults.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
-import { lastingMsFor, outageAtEnd, restUsOf, ROOTS, SECOND_US, writeAtLeaders } from './tries.ts';
+import {
+  isPastHelp,
+  lastingMsFor,
+  outageAtEnd,
+  restUsOf,
+  ROOTS,
+  SECOND_US,
+  writeAtLeaders,
+} from './tries.ts';
 
 /** How a state was reached. */
 interface Path {
@@ -45,7 +52,7 @@ const STRETCH_EVENTS = 300;
 const TRY_EVENTS = 20;
 
 /** The last part of each level, in which faults of disks are tried. */
-export const SHARE_OF_DISKS = 0.4;
+const SHARE_OF_DISKS = 0.2;
 
 interface Try {
   readonly state: State;
@@ -92,7 +99,8 @@ function inTurns<Item extends { readonly rank: number }>(
 export class LevelSearch {
   events = 0;
   private readonly frame: Frame;
-  private readonly harm: HarmName;
+  private readonly aim: Aim;
+  private readonly eventsMax: number;
   private readonly choices: RandomChoices;
   private readonly restUs: number;
   private readonly roles: ReadonlyMap<ProcessId, number>;
@@ -108,9 +116,11 @@ export class LevelSearch {
   /** Of this level, the next one last. */
   private tries: Try[] = [];
 
-  constructor(frame: Frame, seed: string, harm: HarmName) {
+  /** @param eventsMax - The levels share these. */
+  constructor(frame: Frame, seed: string, aim: Aim, eventsMax: number) {
     this.frame = frame;
-    this.harm = harm;
+    this.aim = aim;
+    this.eventsMax = eventsMax;
     this.choices = new RandomChoices(seed, 'levels');
     this.restUs = restUsOf(frame);
     this.roles = rolesIn(frame);
@@ -120,7 +130,7 @@ export class LevelSearch {
   next(): {
     readonly from: Point;
     readonly branch: Branch;
-    readonly level?: Level;
+    readonly level?: Omit<Level, 'harmed'>;
     readonly outage?: Failure | null;
   } | null {
     if (this.roots++ < ROOTS && this.events < 2 * EVENTS_OF_RUN) {
@@ -138,13 +148,15 @@ export class LevelSearch {
     const branch = this.play(state.point, state, fault);
     // The story may forbid a fault at that time.
     const tried = Number(branch.depth > state.point.depth);
-    const outage = this.outageOf(branch);
-    const harmed = Number(outage !== null || harmsIn(branch.run).some(({ name }) => name === this.harm));
-    return { from: state.point, branch, outage, level: { faults: this.level, tried, harmed, planned } };
+    return {
+      from: state.point,
+      branch,
+      outage: this.outageOf(branch),
+      level: { faults: this.level, tried, planned },
+    };
   }
 
   private outageOf(branch: Branch): Failure | null {
-    if (this.harm !== 'outage') return null;
     const { outage, events } = outageAtEnd(branch, this.frame);
     this.events += events;
     return outage;
@@ -157,9 +169,9 @@ export class LevelSearch {
   /** Each level gets an equal share of the runs, and the last one all that are left. @returns How many tries it has. */
   private beginLevel(): number {
     const { levelsLeft } = this;
-    this.lastEvent = levelsLeft > 1 ? ((this.level + 1) * LEVEL_RUNS * EVENTS_OF_RUN) / LEVELS_MAX : Infinity;
+    this.lastEvent = levelsLeft > 1 ? ((this.level + 1) * this.eventsMax) / LEVELS_MAX : Infinity;
     this.tries = disksLast(inTurns(this.triesFrom(this.bestStates()), ({ kind }) => kind)).reverse();
-    const endEvent = Math.min(this.lastEvent, LEVEL_RUNS * EVENTS_OF_RUN);
+    const endEvent = Math.min(this.lastEvent, this.eventsMax);
     this.disksFromEvent = this.events + (1 - SHARE_OF_DISKS) * (endEvent - this.events);
     this.states = [];
     if (this.tries.length > 0) this.level++;
@@ -194,7 +206,7 @@ export class LevelSearch {
     let path: Path | null = null;
     this.branches++;
     const branch = new Branch(from, {
-      isEnd: ({ run }) => harmsIn(run).some(({ name }) => name === this.harm),
+      isEnd: isPastHelp,
       noteworthy: (seen, on) => {
         if (path?.hasRace === false && this.levelsLeft > 0 && noteworthyIn(seen, this.frame.ids))
           this.reach(on, path, 'race');
@@ -232,7 +244,7 @@ export class LevelSearch {
   private follow(branch: Branch, path: Path): void {
     const endUs = Math.max(this.frame.endMs * 1_000, branch.overUs + this.restUs);
     const hasWaits = this.frame.story.steps.some((step) => 'waitFor' in step);
-    const needsData = this.harm === 'lost-write' || this.harm === 'different-data';
+    const needsData = this.aim === 'lost-write';
     for (let isFirst = path.faults.length > 0; this.rest(branch, this.restUs); isFirst = false) {
       const state = this.reach(branch, path, 'rest');
       const areOver = path.faults.length > 0 && branch.overUs < branch.run.world.nowUs;
@@ -243,7 +255,7 @@ export class LevelSearch {
       const isHeldUp = hasWaits && branch.run.isStepDue(Infinity);
       if (branch.run.world.nowUs >= endUs && !isHeldUp) break;
     }
-    if (this.harm === 'outage') branch.play({ quietUs: 0, awaitsOwed: true });
+    branch.play({ quietUs: 0, awaitsOwed: true });
   }
 
   /** Plays up to a whole second, at most up to shortly before the next step. @returns False after a harm or in a loop. */
@@ -281,7 +293,7 @@ export class LevelSearch {
     ].join(';');
     if (this.seen.has(key)) return this.seen.get(key) === this.branches ? 'again' : 'known';
     this.seen.set(key, this.branches);
-    if (this.levelsLeft <= 0) return 'new';
+    if (this.levelsLeft <= 0 || harmsIn(branch.run).some(({ name }) => name === this.aim)) return 'new';
     const isRace = kind === 'race';
     // An operator asks about an ensemble that runs, so its first election comes last.
     const isStarting = faults.length === 0 && look.all.every(({ mode }) => mode !== MODE.leading);
@@ -290,10 +302,10 @@ export class LevelSearch {
       // A later step of the story may take away the copies that are left.
       3 *
         Number(
-          this.harm === 'lost-write' && !isRace && look.isOneBehind && stepsDone < this.frame.stepsMs.length,
+          this.aim === 'lost-write' && !isRace && look.isOneBehind && stepsDone < this.frame.stepsMs.length,
         ) +
       3 * Number(inForce.some(({ verb, servers }) => verb === 'partition' && hasTwoQuorums(look, servers))) +
-      (this.harm === 'split-brain' ? 0.5 : 2) * (Number(breachCount > 0) + (isRace ? 0 : look.gap));
+      (this.aim === 'split-brain' ? 0.5 : 2) * (Number(breachCount > 0) + (isRace ? 0 : look.gap));
     const late = isRace ? 2 + 3 * faults.length + 3 * Number(isStarting && stepsDone < 2) : 0;
     const wide = faults.filter(({ servers }) => 2 * servers.length > look.all.length).length;
     const rank = late + wide - danger - 2 * Number(danger > before) - Number(hitsNext && danger > 0);

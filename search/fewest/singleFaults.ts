@@ -1,8 +1,7 @@
 /** Lists the single faults of a user's story, and plays them (docs/decisions/0075-each-single-fault.md). */
 import { propertyRecords } from '../../model/properties/all.ts';
 import { hasStopped } from '../../scenarios/run/account/waits.ts';
-import { type HarmName, propertyOfHarm, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
-import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
+import { harmNames, propertyOfHarm, ruleAgainst } from '../../scenarios/run/harm/harm.ts';
 import { servingServers, writableLeader } from '../../scenarios/run/outages/service.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import type { AuthoredAction } from '../../scenarios/story/authored/authoredStep.ts';
@@ -15,7 +14,7 @@ import { actionIn, stepOf, verbOf } from '../../scenarios/story/parts.ts';
 import type { Listed } from '../subject.ts';
 import { type Look, lookAt, rolesIn } from './likeness.ts';
 import { nextFaults } from './nextFaults.ts';
-import { lastingMsFor, restUsOf, ROOTS, SECOND_US, writeAtLeaders } from './tries.ts';
+import { isPastHelp, lastingMsFor, restUsOf, ROOTS, SECOND_US, writeAtLeaders } from './tries.ts';
 import { SERVICE_WATCHES } from '../../scenarios/run/outages/serviceWatches.ts';
 import { hasExited, stayingOut } from '../../scenarios/run/outages/staysOut.ts';
 import type { ProcessId } from '../../sim/index.ts';
@@ -37,6 +36,12 @@ export type Reached = Map<string, Branch>;
 
 /** Gets each moment at which a fault could come. */
 type Note = (on: Branch, pace: 'busy' | 'calm', besides?: 'newSession' | 'snapshot') => void;
+
+interface Listeners {
+  readonly note?: Note;
+  /** Gets each new state at rest after a violation. */
+  readonly onUnsound?: (on: Branch) => void;
+}
 
 /** In units of the time in which servers come to rest: over before a timeout, just after the shorter one, and after both. */
 const RESTS = [0.3, 1.1, 2.3];
@@ -69,15 +74,13 @@ export class SingleFaults {
   readonly absent = new WeakMap<Branch, readonly ProcessId[]>();
   private serving: readonly ProcessId[] | null = null;
   private readonly frame: Frame;
-  private readonly harms: readonly HarmName[];
   private readonly choices: RandomChoices;
   private readonly restUs: number;
   private readonly roles: ReturnType<typeof rolesIn>;
 
   /** Plays the story without faults, and takes the moments from these runs. */
-  constructor(frame: Frame, seed: string, harms: readonly HarmName[]) {
+  constructor(frame: Frame, seed: string) {
     this.frame = frame;
-    this.harms = harms;
     this.choices = new RandomChoices(seed, 'single faults');
     this.restUs = restUsOf(frame);
     this.roles = rolesIn(frame);
@@ -95,17 +98,13 @@ export class SingleFaults {
       if (!known.has(moment)) this.list(on.point(), look, pace);
       known.add(moment);
     };
-    // Each look at a state needs the answered writes.
-    const ofHarms = [...harms, 'lost-write' as const].flatMap((one) => [
-      propertyOfHarm(one),
-      ruleAgainst[one],
-    ]);
+    const ofHarms = harmNames.flatMap((harm) => [propertyOfHarm(harm), ruleAgainst[harm]]);
     const [only, kept] = [[...ofHarms, ...ABOUT_DATA], frame.story.steps.length];
     const beginning = { kept, expected: frame.expected, clients: 3, watchesHarms: true, limits: frame, only };
     for (let root = 0; root < 2 || (root < ROOTS && root * frame.events < ROOT_EVENTS); root++) {
       const from = startOf({ ...frame.story, seed: String(this.choices.below(1_000_000)) }, beginning);
       const plain = { from, steps: [], name: '', isQuiet: root % 2 === 0 };
-      const serving = servingServers(this.play(plain, new Map(), note).run.world.states());
+      const serving = servingServers(this.play(plain, new Map(), { note }).run.world.states());
       this.serving = serving.filter((id) => this.serving?.includes(id) ?? true);
       this.candidates.push(plain);
     }
@@ -117,11 +116,11 @@ export class SingleFaults {
     );
   }
 
-  play(candidate: Candidate, reached: Reached, note?: Note): Branch {
-    const { from, steps } = candidate;
+  play(candidate: Candidate, reached: Reached, listeners: Listeners): Branch {
+    const [{ from, steps }, { note }] = [candidate, listeners];
     let [sinceUs, outageUs] = [null as number | null, 0];
     const branch = new Branch(from, {
-      isEnd: (on) => this.harmIn(on) !== undefined,
+      isEnd: isPastHelp,
       noteworthy: (seen, on) => {
         const { world } = on.run;
         const isRecent = sinceUs !== null || world.nowUs < on.overUs + this.restUs;
@@ -139,8 +138,8 @@ export class SingleFaults {
       branch.act(() => steps);
       writeAtLeaders(branch, 1, keptIn(from));
     }
-    const alike = this.follow(branch, candidate, reached, note);
-    if (alike === null && this.harms.includes('outage')) branch.play({ quietUs: 0, awaitsOwed: true });
+    const alike = this.follow(branch, candidate, reached, listeners);
+    if (alike === null) branch.play({ quietUs: 0, awaitsOwed: true });
     if (hasStopped(branch.run) || (alike && this.stopped.has(alike))) this.stopped.add(branch);
     if (alike === null && !branch.isOver && !branch.isCutShort && hasFault(candidate)) {
       // A procedure that has stopped leaves servers out that the rest of it would bring in.
@@ -153,7 +152,12 @@ export class SingleFaults {
   }
 
   /** Plays to the end of the story, with a write in each new state. @returns The branch that has done the rest already, if any. */
-  private follow(branch: Branch, candidate: Candidate, reached: Reached, note?: Note): Branch | null {
+  private follow(
+    branch: Branch,
+    candidate: Candidate,
+    reached: Reached,
+    { note, onUnsound }: Listeners,
+  ): Branch | null {
     const { run, overUs } = branch;
     let firstLeader: number | null = null;
     for (let isLast = false; !isLast;) {
@@ -170,6 +174,7 @@ export class SingleFaults {
       const isSound = run.breachCount === 0 && (isInForce || writableLeader(run.world.states()) !== null);
       if (isSound && hasFault(candidate) && first !== undefined && first !== branch) return first;
       reached.set(key, branch);
+      if (run.breachCount > 0 && first === undefined) onUnsound?.(branch);
       if (candidate.isQuiet ? branch.depth === 0 : first !== branch) this.write(branch, candidate);
       if (note === undefined) continue;
       const leader = writableLeader(run.world.states());
@@ -190,7 +195,7 @@ export class SingleFaults {
     this.playTo(branch, branch.run.world.nowUs + SECOND_US / 2);
   }
 
-  varied(): Omit<Listed, 'runs'> {
+  varied(): Omit<Listed, 'runs' | 'plannedRuns' | 'defaultRuns'> {
     const all = this.candidates.filter(hasFault);
     const faults = all.map(({ steps: [first] }) => stepOf({ at: '0s' }, { ...first }));
     return {
@@ -200,10 +205,6 @@ export class SingleFaults {
       moments: new Set(all.map(({ from }) => from)).size,
       lengthsMs: [...new Set(faults.map(lastingMsOf))].filter((ms) => ms > 0).sort((a, b) => a - b),
     };
-  }
-
-  harmIn({ run }: Branch): HarmName | undefined {
-    return harmsIn(run).find(({ name }) => this.harms.includes(name))?.name;
   }
 
   /** Plays until the servers are at rest, or until shortly before the next step. @returns False after a harm or in a loop. */

@@ -1,5 +1,6 @@
 /** What the searches for few faults do alike with each try. */
 import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import { writableLeader } from '../../scenarios/run/outages/service.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { serverAt } from '../../scenarios/run/serverFacts.ts';
@@ -22,6 +23,9 @@ export function restUsOf({ story, timeoutsMs: [syncMs = 0] }: Frame): number {
 
 export const lastingMsFor = (rests: number, restUs: number): number =>
   Math.ceil((rests * restUs) / SECOND_US) * 1_000 || MOMENT_MS;
+
+/** An outage that has outlasted its deadline leaves nothing to play. After another harm, a second one may follow. */
+export const isPastHelp = ({ run }: Branch): boolean => harmsIn(run).some(({ name }) => name === 'outage');
 
 /** Adds a write through each leader, if there are at least so many. @param more - Other keys of each write. */
 export function writeAtLeaders(

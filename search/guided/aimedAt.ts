@@ -4,7 +4,6 @@ import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { Subject, SubjectOfStories } from '../subject.ts';
 import { failureOfHarm, pursue, type Pursuit } from './toHarm.ts';
-import { addedKinds } from '../faultLimits.ts';
 
 /** As much as some runs. Most violations cannot lead to the harm. */
 const EVENTS = 6_000;
@@ -19,9 +18,7 @@ export const aimedAt = (subject: SubjectOfStories, harm: HarmName, moves: Pursui
     const { reached, events } = pursue(failed, {
       property: failure.property,
       harms: [harm],
-      moves: drawn.isNotContinued
-        ? { ...moves, limits: { maxFaults: addedKinds(drawn.story, drawn.kept).length } }
-        : moves,
+      moves,
       events: EVENTS,
     });
     const continued = { ...outcome, events: outcome.events + events };

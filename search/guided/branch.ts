@@ -153,11 +153,12 @@ export class Branch {
   actor: ProcessId | null;
   depth: number;
   overUs: number;
+  /** How many it has besides those of the user. */
+  faults: number;
   isOver = false;
   /** Something was owed when its servers were found in a loop. */
   isCutShort = false;
   private added: Added | null;
-  private faults: number;
   private readonly watcher: Watcher;
   private assertion: Failure | null = null;
   private breaches: number;

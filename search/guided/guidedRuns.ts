@@ -1,28 +1,16 @@
 /** Makes a share of the runs of a subject guided: such a run is the next branches of a search with feedback. */
 import type { PropertyVerdict } from '../../sim/index.ts';
-import { type Account, together } from '../../scenarios/run/account/account.ts';
+import type { Account } from '../../scenarios/run/account/account.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
 import { faultsIn } from '../../scenarios/run/faultCount.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
-import {
-  type Drawn,
-  type Level,
-  mapped,
-  numberIn,
-  type Outcome,
-  type Subject,
-  type Watching,
-} from '../subject.ts';
+import { type Drawn, numberIn, type Outcome, type Subject, type Watching } from '../subject.ts';
 import { type Branch, HARMS, type Point } from './branch.ts';
 import { GuidedSearch, type SpaceOfRuns } from './guidedSearch.ts';
-import { LEVEL_RUNS, type Share, spanFrom } from './spans.ts';
+import { type Share, type Span, spanFrom } from './spans.ts';
 import { failureOfHarm } from './toHarm.ts';
-import { EVENTS_OF_RUN, LEVELS_MAX, LevelSearch, SHARE_OF_DISKS } from '../fewest/levelSearch.ts';
-import type { Frame } from '../added/frame.ts';
-import { drawWithin } from '../faultLimits.ts';
-import { addedVerbs, diskVerbs } from '../added/faults.ts';
 
 export interface Guide {
   readonly space: SpaceOfRuns;
@@ -31,128 +19,83 @@ export interface Guide {
   /** The harm that is aimed at. Other violations do not end a branch. */
   readonly find: HarmName | undefined;
   readonly share: Share;
-  /** Of a user's story. Its search for a harm begins with the fewest faults. */
-  readonly frame?: Frame;
-  /** A random run is played beside each run of the levels, also in a search for a split brain. */
-  readonly drawsOverlaps?: boolean;
+  /** The share holds from this run on. Earlier ones are not guided. */
+  readonly first?: number;
   /** What is known without any run. */
   readonly account?: Account;
 }
 
-/** The guided search goes on when the levels are done. */
-interface Searches {
-  readonly levels: LevelSearch | null;
-  readonly guided: GuidedSearch;
+/** Keeps the search of the span that this thread is in. A thread that has not played the earlier runs of a span does so first. */
+export class InTurn<Search> {
+  private current: { readonly seed: string; readonly search: Search; readonly next: number } | null = null;
+
+  play<Result>(
+    runSeed: string,
+    { from, to, seed: number = from }: Span,
+    begin: (seed: string) => Search,
+    playNext: (search: Search, runSeed: string) => Result,
+  ): Result {
+    const [run, campaign] = [numberIn(runSeed), runSeed.slice(0, runSeed.lastIndexOf('/'))];
+    const seed = `${campaign}/${number}`;
+    const known = this.current?.seed === seed && this.current.next <= run ? this.current : null;
+    const { search, next } = known ?? { search: begin(seed), next: from };
+    this.current = null;
+    for (let before = next; before < run; before++) playNext(search, `${campaign}/${before}`);
+    const result = playNext(search, runSeed);
+    if (run + 1 < to) this.current = { seed, search, next: run + 1 };
+    return result;
+  }
 }
 
-export function withGuidedRuns(subject: Subject, guide: Guide): Subject {
-  const { space, find, share, frame, drawsOverlaps = false } = guide;
-  /** The search that this thread is in, and its next run. */
-  let current: { readonly seed: string; readonly search: Searches; next: number } | null = null;
-  function playGuided(runSeed: string, watching?: Watching): Outcome {
-    const run = numberIn(runSeed);
-    const { from, to, seed: number = from } = spanFrom(run, share);
-    const campaign = runSeed.slice(0, runSeed.lastIndexOf('/'));
-    const seed = `${campaign}/${number}`;
-    const known = current?.seed === seed && current.next <= run ? current : null;
-    const { search, next } = known ?? {
-      search: {
-        levels: frame && find && from === 0 ? new LevelSearch(frame, seed, find) : null,
-        guided: new GuidedSearch(space, seed, find === undefined ? [] : [find]),
-      },
-      next: from,
-    };
-    current = null;
-    for (let before = next; before < run; before++) nextRun(search, `${campaign}/${before}`, guide);
-    const outcome = nextRun(search, runSeed, guide, watching);
-    if (run + 1 < to) current = { seed, search, next: run + 1 };
-    return outcome;
+export function withGuidedRuns(
+  subject: Subject,
+  guide: Guide,
+): Subject & { readonly spanFrom: (run: number) => Span } {
+  const { space, find, share, first = 0 } = guide;
+  const searches = new InTurn<GuidedSearch>();
+  function spanAt(run: number): Span {
+    const span = spanFrom(Math.max(0, run - first), share);
+    return { ...span, from: first + span.from, to: first + span.to };
   }
-
-  /** @returns The number of faults of the random story of a run; null if it has none. Such stories hardly ever reach a split brain. */
-  const faultsAt = (run: number): number | null =>
-    frame && find && find !== 'split-brain' && run < LEVEL_RUNS
-      ? Math.min(frame.maxFaults ?? LEVELS_MAX, 1 + Math.floor((run * LEVELS_MAX) / LEVEL_RUNS))
-      : null;
-
-  const hasOverlapRun = (run: number): boolean => drawsOverlaps && run < LEVEL_RUNS;
-
-  /** @returns In the first part of each level, the verbs that leave the disks alone. */
-  function verbsAt(run: number): readonly string[] | undefined {
-    const isEarly = ((run * LEVELS_MAX) / LEVEL_RUNS) % 1 < 1 - SHARE_OF_DISKS;
-    const verbs = (frame?.verbs ?? addedVerbs).filter((verb) => !diskVerbs.includes(verb));
-    return isEarly && verbs.length > 0 ? verbs : undefined;
-  }
-
-  /** Adds a random run with as many faults. Unlike the tries of a level, it has a workload, and checks recovery and expectations. */
-  function withIndependent({ guided: seed = '', ...drawn }: Drawn, watching?: Watching) {
-    const [ofLevel, faults] = [playGuided(seed, watching), faultsAt(numberIn(seed))];
-    if ((faults === null && !hasOverlapRun(numberIn(seed))) || ofLevel.harm !== undefined) return ofLevel;
-    return mapped(
-      subject.play({ ...drawn, isNotContinued: true }, watching),
-      ({ failed = drawn, ...own }): Outcome => {
-        const first = own.failure === null && ofLevel.failure !== null ? ofLevel : { ...own, failed };
-        return {
-          ...first,
-          account: together(own.account, ofLevel.account),
-          levels: [
-            ...(ofLevel.levels ?? []),
-            ...(faults === null
-              ? []
-              : [{ faults, tried: 1, planned: 1, harmed: Number(own.harm !== undefined) }]),
-          ],
-          events: own.events + ofLevel.events,
-          faults: own.faults + ofLevel.faults,
-        };
-      },
+  const playGuided = (runSeed: string, watching?: Watching): Outcome =>
+    searches.play(
+      runSeed,
+      spanAt(numberIn(runSeed)),
+      (seed) => new GuidedSearch(space, seed, find === undefined ? [] : [find]),
+      (search, seed) => nextRun(search, seed, guide, seed === runSeed ? watching : undefined),
     );
-  }
   return {
     ...subject,
-    spanFrom: (run) => spanFrom(run, share),
-    draw(seed) {
-      const run = numberIn(seed);
-      const maxFaults = faultsAt(run);
-      if (maxFaults !== null)
-        return {
-          ...drawWithin({ maxFaults, verbs: verbsAt(run) }, seed, (one) => subject.draw(one)),
-          guided: seed,
-        };
-      if (hasOverlapRun(run)) return { ...subject.draw(seed), guided: seed };
-      // The steps of a guided run are only known once it is played.
-      return spanFrom(run, share).from <= run ? { ...space.plain(seed), guided: seed } : subject.draw(seed);
-    },
+    spanFrom: spanAt,
+    // The steps of a guided run are only known once it is played.
+    draw: (seed) =>
+      spanAt(numberIn(seed)).from <= numberIn(seed)
+        ? { ...space.plain(seed), guided: seed }
+        : subject.draw(seed),
     play: (drawn, watching) =>
-      drawn.guided === undefined ? subject.play(drawn, watching) : withIndependent(drawn, watching),
+      drawn.guided === undefined ? subject.play(drawn, watching) : playGuided(drawn.guided, watching),
   };
 }
 
 /** It ends early at a failure. In a search for a harm, only that harm ends it. */
 function nextRun(
-  { levels, guided }: Searches,
+  search: GuidedSearch,
   seed: string,
   { events, find, account = [] }: Guide,
   watching?: Watching,
 ): Outcome {
-  const before = guided.events;
-  const lastOfLevels = EVENTS_OF_RUN * (numberIn(seed) + 1);
-  const hasEvents = (): boolean =>
-    guided.events - before < events && (last === null || (levels?.events ?? 0) < lastOfLevels);
-  const tried: Level[] = [];
+  const before = search.events;
   const counts = new Counts();
   let failed: Failed | null = null;
   let isHarmed = false;
   let last: Branch | null = null;
-  while (hasEvents() && (find === undefined ? failed === null : !isHarmed)) {
-    const ofLevel = levels?.next();
-    const { from, branch } = ofLevel ?? guided.next();
-    if (ofLevel?.level) tried.push(ofLevel.level);
+  while (search.events - before < events && (find === undefined ? failed === null : !isHarmed)) {
+    const { from, branch } = search.next();
     counts.add(from, branch);
     watching?.onEnd(branch.run, branch.root.ensemble, () => drawnOf(branch, seed));
     last = branch;
     isHarmed = find !== undefined && harmsIn(branch.run).some(({ name }) => name === find);
-    let failure = isHarmed && find !== undefined ? failureOfHarm(branch, find) : branch.failure();
-    if (ofLevel?.outage) [isHarmed, failure] = [true, ofLevel.outage];
+    const failure = isHarmed && find !== undefined ? failureOfHarm(branch, find) : branch.failure();
     // A violation before the branch began belongs to an earlier run.
     if (
       failure !== null &&
@@ -163,17 +106,35 @@ function nextRun(
   return {
     ...outcomeOfBranches(counts, failed, seed, account),
     ...(last !== null && last.root.kept > 0 && { branch: drawnOf(last, seed) }),
-    ...(tried.length > 0 && { levels: tried }),
   };
 }
 
-export interface Failed {
+/** The violations of a run that goes on after them: one for each property and kind. The first may be that of a known bug. */
+export class Violations {
+  private readonly byKind = new Map<string, Omit<Failed, 'harm'>>();
+
+  note(branch: Branch, failure: Failure | null, kind = ''): void {
+    const key = `${failure?.property} ${kind}`;
+    if (failure !== null && !this.byKind.has(key)) this.byKind.set(key, { branch, failure });
+  }
+
+  /** The search has continued these itself. */
+  failures(seed: string, account: Account): NonNullable<Outcome['otherFailures']> {
+    return [...this.byKind.values()].map(({ branch, failure }) => ({
+      failure,
+      failed: { ...drawnOf(branch, seed), isNotContinued: true },
+      account: [...account, failureEntry(failure)],
+    }));
+  }
+}
+
+interface Failed {
   readonly branch: Branch;
   readonly failure: Failure;
   readonly harm: HarmName | undefined;
 }
 
-const drawnOf = (branch: Branch, branchOf: string): Drawn => ({
+export const drawnOf = (branch: Branch, branchOf: string): Drawn => ({
   story: branch.story(),
   kept: branch.root.kept,
   branchOf,

@@ -1,4 +1,5 @@
 /** What a violation in a search costs, if its run goes on. */
+import { claimNamed } from '../../model/properties/all.ts';
 import { safetySteps } from '../../model/safetySteps.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
@@ -8,6 +9,8 @@ import { playStory } from '../../scenarios/run/play.ts';
 import { breaksAny, breaksOf } from '../../scenarios/run/symptoms.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import type { Frame } from '../added/frame.ts';
+import { type Example, exampleOf, failureWithHarm, withFewerFaults } from '../guarantees/counterexamples.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import { withFixed } from '../subjects/accepting.ts';
@@ -32,8 +35,9 @@ function harmsOfOwnSteps(story: Scenario, { property, event }: Failure): readonl
   return harmsIn(run).map(({ name }) => name);
 }
 
-/** Only a bug that breaks a step of the safety argument is worth more faults. */
-const endangersData = (bug: string): boolean => safetySteps.some((step) => breaksOf(bug).includes(step));
+/** Of the known bugs, only one that breaks a step of the safety argument is worth more faults. */
+const endangersData = (bug: string | null): boolean =>
+  bug === null || safetySteps.some((step) => breaksOf(bug).includes(step));
 
 /** The fix of any bug may prevent a harm by chance. So a bug must also break a rule that stands against that harm. */
 const canDo = (bug: string, harm: HarmName): boolean =>
@@ -51,28 +55,39 @@ export function harmOfBug(story: Scenario, failure: Failure, bug: string): HarmN
 }
 
 /**
- * @param bug - It is behind the failure.
- * @param expected - The properties that the story may violate.
- * @returns The run with the steps that lead to a harm, if some are found.
+ * @param bug - The known one behind the failure.
+ * @returns The harms that the run does with its own steps, and one that more faults lead to; each with the faults that it needs.
  */
-export function continuedToHarm(
+export function continuedToHarms(
   failed: Drawn,
   failure: Failure,
-  bug: string,
-  { moves, expected }: { readonly moves: Pursuit['moves']; readonly expected: readonly string[] },
-): Drawn | null {
+  bug: string | null,
+  { moves, frame }: { readonly moves: Pursuit['moves']; readonly frame: Frame },
+): readonly Example[] {
   const { story, kept } = failed;
-  const { property } = failure;
-  const isAsked = (harm: HarmName): boolean => !expected.includes(ruleAgainst[harm]);
-  const [own] = harmsOfOwnSteps(story, failure);
-  if (own !== undefined && isAsked(own)) return { ...failed, cause: { harm: own, before: story } };
-  const harms = harmsAfter(property).filter(isAsked);
-  if (harms.length === 0 || !endangersData(bug)) return null;
+  const examplesOf = (harm: HarmName, run: Drawn, property: string): readonly Example[] => {
+    const fewer = withFewerFaults(run, property, harm, frame.eventsMax);
+    const own = failureWithHarm(fewer.story, property, harm, frame.eventsMax);
+    return own === null ? [] : [exampleOf(harm, fewer, own, frame.expectedInRecovery)];
+  };
+  const own = harmsOfOwnSteps(story, failure);
+  const ofOwnSteps = own.flatMap((harm) => examplesOf(harm, failed, failure.property));
+  const harms = harmsAfter(failure.property).filter((harm) => !own.includes(harm));
+  if (!harms.includes('lost-write') || !endangersData(bug) || claimNamed(failure.property) === undefined)
+    return ofOwnSteps;
   // The other added faults and requests would use up the events, and mostly repair the damage.
-  const shrinking = { kept, limits: moves.limits, attemptsMax: SHRINK_ATTEMPTS };
-  const short = shrinkStory(story, property, shrinking);
-  const before = short === null ? story : tidied(short, property);
-  const { reached } = pursue({ story: before, kept }, { property, harms, moves, events: EVENTS_OF_PURSUIT });
+  const short = shrinkStory(story, failure.property, {
+    kept,
+    limits: moves.limits,
+    attemptsMax: SHRINK_ATTEMPTS,
+  });
+  const before = short === null ? story : tidied(short, failure.property);
+  const pursuit = { property: failure.property, harms, moves, events: EVENTS_OF_PURSUIT };
+  const { reached } = pursue({ story: before, kept }, pursuit);
+  if (reached === null) return ofOwnSteps;
   const branchOf = failed.branchOf ?? story.seed ?? '1';
-  return reached && { ...failed, story: reached.story, branchOf, cause: { harm: reached.harm, before } };
+  return [
+    ...ofOwnSteps,
+    ...examplesOf(reached.harm, { ...failed, story: reached.story, branchOf }, failure.property),
+  ];
 }

@@ -27,7 +27,7 @@ const ATTEMPTS_FOR_DELAYS = 150;
 
 /** @returns Without `find`, or if no harm is reached, the story that is shrunk for the property alone. */
 export function shrinkToHarm(
-  { story, kept }: Drawn,
+  { story, kept, isNotContinued }: Drawn,
   property: string,
   { find, ...options }: ShrinkOptions,
   moves: Pursuit['moves'],
@@ -77,7 +77,8 @@ export function shrinkToHarm(
     castOf(story).servers.length > castOf(first.story).servers.length;
   // A pursuit first changes the writes of a story, which can cost it the harm that it already has.
   const asItIs = find === 'any' ? null : { story, harm: find };
-  const reached = ofFirst ?? (isLarger ? reach(story, aim) : null) ?? asItIs;
+  const reached =
+    (isNotContinued ? asItIs : null) ?? ofFirst ?? (isLarger ? reach(story, aim) : null) ?? asItIs;
   const finished = (short: Shrunk): Shrunk =>
     kept > 0 ? { ...short, story: tidy(short) } : withUsualDelays(short, property, options, cause);
   const alone = (): Shrunk | null => {

@@ -10,10 +10,6 @@ export interface Span {
   readonly isLikelyLast?: boolean;
 }
 
-/** In the search of a user's story for a harm, so many runs work upwards from one fault. */
-export const LEVEL_RUNS = 100;
-const LEVELS = { from: 0, to: LEVEL_RUNS, isLikelyLast: true };
-
 const PERIOD = 1_000;
 
 const LATER = [{ from: 0, to: 600 }];
@@ -30,9 +26,6 @@ const SPANS = {
   early: [[{ from: 20, to: 320 }], LATER],
   /** For a harm that independent runs hardly ever reach. */
   most: [MOST, MOST],
-  /** The same as `some` and `most`, after the search for the fewest faults. */
-  levelsAndSome: [[LEVELS, { from: 200, to: 600 }], LATER],
-  levelsAndMost: [[LEVELS, { from: 120, to: 510, seed: 20 }, { from: 510, to: 1_000 }], MOST],
   /** The same searches where a bug is on, and the harm is likely. The independent runs, which measure how leaders overlap, come later. */
   first: [
     [
@@ -55,3 +48,5 @@ export function spanFrom(run: number, share: Share = 'some'): Span {
     ? spanFrom(base + PERIOD, share)
     : { ...span, from: base + span.from, to: base + span.to };
 }
+
+export const LEVEL_RUNS = 100;

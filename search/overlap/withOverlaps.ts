@@ -3,13 +3,13 @@
  * established leaders is played a second time, with clients on both sides.
  */
 import type { EnsembleConfig } from '../../model/index.ts';
-import type { PropertyVerdict } from '../../sim/index.ts';
 import { type Played, playStory } from '../../scenarios/run/play.ts';
 import { checkingOnly } from '../../scenarios/run/checkingOnly.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
 import { propertyOfHarm } from '../../scenarios/run/harm/harm.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { bothVerdicts } from '../bothOutcomes.ts';
 import { type Drawn, mapped, numberIn, type Outcome, type Subject, type Watching } from '../subject.ts';
 import { type OverlapFacts, type OverlapKind, overlapKinds, sightingKinds } from './facts.ts';
 import { isSplit, type Leaders, leadersIn, leadersWatch, lengthOf, splitWatch } from './leaders.ts';
@@ -163,7 +163,7 @@ function outcomeOf(inspected: Inspected, { isHarmSought = false }: OverlapOption
   const laterHarm = isHarmSought && splitIn(inspected.rest) !== null && ({ harm: 'split-brain' } as const);
   if (variation === null) return { ...outcome, ...laterHarm, overlap };
   const { failure, story, run, of } = variation;
-  const checked = { ...outcome, overlap, verdicts: withCases(outcome.verdicts, run.verdicts()) };
+  const checked = { ...outcome, overlap, verdicts: bothVerdicts(outcome.verdicts, run.verdicts()) };
   if (failure === null) return checked;
   const harm = isHarmSought && isSplit(run) && ({ harm: 'split-brain' } as const);
   return { ...checked, ...harm, ...laterHarm, failure, failed: { ...of, story }, convergence: null };
@@ -194,15 +194,4 @@ function factsOf(inspected: Inspected): OverlapFacts {
   const { run, sightings } = variation;
   const seen = sightingKinds.filter((kind) => sightings.seen.some((one) => one.kind === kind));
   return { ...facts, variation: { events: run.world.eventCount, tried: sightings.tried, seen } };
-}
-
-/** Probes stay those of the run itself, since they are counted by runs. */
-function withCases(
-  own: readonly PropertyVerdict[],
-  more: readonly PropertyVerdict[],
-): readonly PropertyVerdict[] {
-  const cases = new Map(more.map(({ name, exercised }) => [name, exercised]));
-  return own.map((one) =>
-    one.mood === 'sometimes' ? one : { ...one, exercised: one.exercised + (cases.get(one.name) ?? 0) },
-  );
 }

@@ -64,7 +64,7 @@ const passes = ({ failure, isCutShort }: Outcome): boolean => failure === null &
 /** Plays the failing run of `first` with another story. The outcome can stand for that run in its search. */
 export async function replayOf(
   subject: Pick<Subject, 'play'>,
-  { digest, guided, levels, overlap }: Outcome,
+  { digest, guided, levels, overlap, tried, counterexamples, otherFailures }: Outcome,
   run: Drawn,
   story: Scenario,
   how: Pick<Drawn, 'isReplay'> = {},
@@ -72,13 +72,18 @@ export async function replayOf(
   const isOtherSeed = story.seed !== run.story.seed;
   const failed = { ...(isOtherSeed && { branchOf: run.story.seed ?? '1' }), ...run, story };
   const outcome = await subject.play({ ...failed, ...how });
-  const ofBranch = guided && {
-    guided,
+  const ofBranch = (guided ?? run.isNotContinued) && {
+    ...(guided && { guided }),
     convergence: null,
     account: outcome.account.filter((entry) => entry.outcome !== 'missed'),
   };
   const ofFirst = { digest, ...(levels && { levels }), ...(overlap && how.isReplay && { overlap }) };
-  return { failed, ...outcome, ...ofFirst, ...ofBranch };
+  const ofOtherStories = tried && {
+    tried,
+    counterexamples: counterexamples ?? [],
+    otherFailures: otherFailures ?? [],
+  };
+  return { failed, ...outcome, ...ofFirst, ...ofOtherStories, ...ofBranch };
 }
 
 /** @returns The same runs. One that fails is replaced by the run with the fixes, in which no accepted bug can be blamed. */

@@ -23,8 +23,6 @@ export interface Question {
    * file, so that each check is zablab's own.
    */
   readonly about: 'harms' | 'claims' | 'result' | 'model';
-  /** The only harm that is asked about. */
-  readonly find?: HarmName | undefined;
   /** The names of the only bug that is asked about. */
   readonly asked?: readonly string[] | undefined;
   /** The first failure of that bug ends the search. */
@@ -41,8 +39,7 @@ export const namesOfBug = ({ name, variants }: Bug): readonly string[] => [...ne
 
 /** @returns The same runs, of which only those fail that answer the question. */
 export function asking<Some extends Subject>(subject: Some, question: Question): Some {
-  // Each single fault is tried with the accepted bugs fixed.
-  const accepted = subject.listed ? subject : accepting(subject, question.accept);
+  const accepted = accepting(subject, question.accept);
   const play: Subject['play'] = async (drawn, watching) =>
     await answered(subject, question, drawn, await accepted.play(drawn, watching));
   const shrink: Subject['shrink'] = (...failing) => shrunkToCause(subject, ...failing);
@@ -65,7 +62,13 @@ export async function answered(
     const later = more.map((entry) =>
       entry.known ? { ...entry, known: { ...entry.known, isLater: true } } : entry,
     );
-    whole = { ...next, account: [...whole.account, ...later] };
+    const { counterexamples } = whole;
+    const account = [...whole.account, ...later];
+    whole = {
+      ...(next.failure === null ? whole : next),
+      account,
+      ...(counterexamples && { counterexamples }),
+    };
   }
   return whole;
 }
@@ -84,11 +87,26 @@ async function answerTo(
     asked: question.asked,
     keepsSeed: played.requests > 0,
   });
+  const outcome = await withCause(subject, question, played, failed, cause);
+  if (failure === null || failed.isNotContinued === true || question.about !== 'harms' || question.asked)
+    return outcome;
+  const harms = subject.toHarms?.(failed, failure, cause.kind === 'known' ? cause.bug : null) ?? [];
+  return { ...outcome, counterexamples: [...(played.counterexamples ?? []), ...harms] };
+}
+
+async function withCause(
+  subject: Subject,
+  question: Question,
+  played: Outcome,
+  failed: Drawn,
+  cause: Cause<Replay>,
+): Promise<Outcome> {
+  const { failure } = played;
   if (cause.kind === 'unknown')
     return { ...withoutFailure(played), account: [...passedPart(played), UNDECIDED] };
   if (cause.kind !== 'known') return redOutcome(played, failed, cause, question);
   const { bug, replay } = cause;
-  const later = failure && (await askedLater(subject, question, played, failed, bug));
+  const later = failure && question.about === 'result' && (await resultLater(subject, played, failed));
   if (later) return later;
   const judgement = { bug, harm: failure && (await harmOfRun(subject, failed, failure, bug)) };
   const entry = knownBugEntry({ ...judgement, properties: failure ? [failure.property] : [] });
@@ -103,19 +121,14 @@ async function answerTo(
 }
 
 /** Whether the failure fails the search whichever bug is behind it. */
-function isAsked(
-  { about, find, asked }: Question,
-  { failure, harm, account }: Outcome,
-  drawn: Drawn,
-): boolean {
+function isAsked({ about, asked }: Question, { failure, harm, account }: Outcome, drawn: Drawn): boolean {
   if (failure === null) return false;
   const { property } = failure;
   // Only the servers of a drawn story can be stuck. Code of the user that is stuck takes seconds for each replay.
   if (property === STUCK) return drawn.swarm === undefined;
   if (badIn(account).some(({ name, isAsWritten }) => isAsWritten === true && name === property)) return true;
   if (about !== 'model' && property !== LEADERLESS && isOwn(failure)) return true;
-  const isOutage = about === 'harms' && find === undefined && property === LEADERLESS;
-  return asked === undefined && (harm !== undefined || isOutage);
+  return asked === undefined && harm !== undefined;
 }
 
 /** A run that does not recover, for no known reason, has no verdict. A known bug may be that reason. */
@@ -177,24 +190,11 @@ function redOutcome(
   return { ...other, ...ending, ...shown, account: together(passedPart(played), other.account) };
 }
 
-/** A known bug has ended the run early. @returns The run that goes on, if it violates what the user asks about. */
-async function askedLater(
-  subject: Subject,
-  { about, find, asked }: Question,
-  played: Outcome,
-  failed: Drawn,
-  bug: string,
-): Promise<Outcome | null> {
-  if (about === 'result') {
-    const goesOn = { ...failed, ignoresViolations: true };
-    const own = await subject.play(goesOn);
-    return own.failure && { ...own, digest: played.digest, failed: goesOn };
-  }
-  // A search for one harm has continued the run already, and so has one that tries each fault.
-  if (about !== 'harms' || (find ?? asked ?? subject.listed) !== undefined || played.failure === null)
-    return null;
-  const harmful = subject.toHarm?.(failed, played.failure, bug) ?? null;
-  return harmful && { ...played, failed: harmful };
+/** A known bug has ended the run of a program early. @returns The run that goes on, if the program fails in it. */
+async function resultLater(subject: Subject, { digest }: Outcome, failed: Drawn): Promise<Outcome | null> {
+  const goesOn = { ...failed, ignoresViolations: true };
+  const own = await subject.play(goesOn);
+  return own.failure && { ...own, digest, failed: goesOn };
 }
 
 /** @returns The gravest harm that the bug does if the run goes on. */
@@ -218,12 +218,6 @@ export async function shrunkToCause(
 ): Promise<Awaited<ReturnType<Subject['shrink']>>> {
   const { cause, judgement } = drawn;
   if (judgement !== undefined) return await shrunkAsJudged(subject, judgement, drawn, property, options);
-  if (typeof cause === 'object' && 'harm' in cause) {
-    // The way to a harm from the shortest violation usually needs fewer faults.
-    const short = await subject.shrink({ ...drawn, story: cause.before }, property, options);
-    const hasHarm = (short?.harms ?? []).length > 0;
-    return hasHarm ? short : await subject.shrink(drawn, property, { ...options, find: cause.harm });
-  }
   const short = await subject.shrink(drawn, property, options);
   if (short === null || cause === undefined || options.isOver?.() === true) return short;
   if (cause === 'new') {

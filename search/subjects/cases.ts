@@ -1,9 +1,10 @@
 /** One search over all cases of a story. */
-import { type Account, together } from '../../scenarios/run/account/account.ts';
+import type { Account } from '../../scenarios/run/account/account.ts';
 import { type OlderSteps, withOlderSteps } from '../../scenarios/run/migration/olderSteps.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
-import { type Drawn, type Listed, numberIn, type Outcome, type Subject } from '../subject.ts';
+import { bothOutcomes } from '../bothOutcomes.ts';
+import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
 import { type Origin, withOrigin } from '../../scenarios/story/origin.ts';
 import { withSteps } from '../../scenarios/story/parts.ts';
 
@@ -46,29 +47,44 @@ const inCase = (account: Account, label: LocalText | undefined): Account =>
     return entry.kind === 'expectation' ? { ...entry, label, name: `${entry.name} in a case` } : entry;
   });
 
-const bothListed = (a: Listed, b: Listed): Listed => ({
-  runs: a.runs + b.runs,
-  faults: a.faults + b.faults,
-  kinds: [...new Set([...a.kinds, ...b.kinds])],
-  servers: a.servers,
-  moments: a.moments + b.moments,
-  lengthsMs: [...new Set([...a.lengthsMs, ...b.lengthsMs])].sort((x, y) => x - y),
-});
+/** @returns The cases with the origins of their steps; the story alone, if it has none. */
+export const casesOf = ({
+  story,
+  cases,
+}: {
+  readonly story: Scenario;
+  readonly cases?: readonly Case[] | undefined;
+}): readonly Case[] =>
+  (cases ?? [{ story }]).map((own) => ({ label: own.label, story: asRead(own.story, own) }));
 
-/** Run 1 is played in each case, up to the first that fails. The cases take turns with the later runs. */
-export function overCases(
-  { story, cases = [] }: { readonly story: Scenario; readonly cases?: readonly Case[] | undefined },
+/** So many runs are played in each case. A command begins with run 0, and a test with run 1. */
+const SHARED_RUNS = 2;
+
+/** @returns The number of runs of a search in which each case has this many. */
+export const inAllCases = (runs: number, cases: number): number =>
+  runs <= SHARED_RUNS ? runs : SHARED_RUNS + (runs - SHARED_RUNS) * cases;
+
+export const overCases = (
+  given: Parameters<typeof casesOf>[0],
   subjectOf: (story: Scenario, label: LocalText | undefined) => Subject,
+): Subject =>
+  inTurns(casesOf(given).map(({ story, label }) => ({ label, subject: subjectOf(story, label) })));
+
+/** The cases take turns with the later runs. Each numbers its own runs without gaps, since some build on each other. */
+export function inTurns(
+  cases: readonly { readonly label: LocalText | undefined; readonly subject: Subject }[],
 ): Subject {
-  const first = subjectOf(asRead(story, cases[0]), cases[0]?.label);
-  if (cases[0]?.label === undefined) return first;
-  const subjects = [first];
-  const at = (index = 0): Subject =>
-    (subjects[index] ??= subjectOf(asRead(cases[index]?.story ?? story, cases[index]), cases[index]?.label));
+  const at = (index = 0): Subject => (cases[index] as (typeof cases)[number]).subject;
+  const first = at(0);
+  if (cases[0]?.label === undefined)
+    return { ...first, draw: (seed) => ({ ...first.draw(seed), ofRun: seed }) };
   const marked = (drawn: Drawn, index = 0): Drawn => ({
     ...drawn,
     case: { index, label: cases[index]?.label },
   });
+  const ownNumber = (run: number): number =>
+    run < SHARED_RUNS ? run : SHARED_RUNS + Math.floor((run - SHARED_RUNS) / cases.length);
+  const firstRunOf = (own: number): number => inAllCases(own, cases.length);
   const play: Subject['play'] = async (drawn, watching) => {
     const { index, label } = drawn.case ?? {};
     const outcome = await at(index).play(drawn, watching);
@@ -78,42 +94,42 @@ export function overCases(
       failed: marked(other.failed, index),
       account: inCase(other.account, label),
     }));
-    return { ...outcome, account: inCase(outcome.account, label), otherFailures, ...(failed && { failed }) };
-  };
-  const lists = first.listed ? cases.flatMap((_, index) => at(index).listed ?? []) : [];
-  /** Where each fault is tried, the cases come one after another. */
-  const drawListed = (seed: string, run: number, index = 0): Drawn => {
-    const runs = lists[index]?.runs ?? 0;
-    if (run >= runs && index + 1 < lists.length) return drawListed(seed, run - runs, index + 1);
-    return { ...marked(at(index).draw(seed), index), ofList: run };
+    const counterexamples = outcome.counterexamples?.map((found) => ({
+      ...found,
+      drawn: marked(found.drawn, index),
+    }));
+    const account = inCase(outcome.account, label);
+    return {
+      ...outcome,
+      account,
+      otherFailures,
+      ...(counterexamples && { counterexamples }),
+      ...(failed && { failed }),
+    };
   };
   return {
     ...first,
-    ...(first.listed && { listed: lists.reduce(bothListed) }),
+    spanFrom(run) {
+      const span = first.spanFrom?.(ownNumber(run)) ?? { from: Infinity, to: Infinity };
+      const isAlone = span.from === ownNumber(run) && span.to === span.from + 1;
+      return isAlone
+        ? { from: run, to: run + 1 }
+        : { ...span, from: firstRunOf(span.from), to: firstRunOf(span.to) };
+    },
     draw(seed) {
       const run = numberIn(seed);
-      if (first.listed) return drawListed(seed, run);
-      if (run === 1) return { ...first.draw(seed), inEachCase: seed };
-      // Guided runs build on each other. Each round begins one case later, because some things are done only in every fifth run.
-      const turn = Math.min(run, first.spanFrom?.(run).from ?? run);
-      const index = (turn + Math.floor(turn / cases.length)) % cases.length;
-      return marked(at(index).draw(seed), index);
+      if (run < SHARED_RUNS) return { ...first.draw(seed), ofRun: seed, inEachCase: seed };
+      const index = (run - SHARED_RUNS) % cases.length;
+      return { ...marked(at(index).draw(seed.replace(/\d+$/, String(ownNumber(run)))), index), ofRun: seed };
     },
     async play(drawn, watching) {
       const { inEachCase: seed } = drawn;
       let all: Outcome = await play(seed === undefined ? drawn : marked(first.draw(seed)), watching);
-      for (let index = 1; seed !== undefined && all.failure === null && index < cases.length; index++) {
-        const next = await play(marked(at(index).draw(seed), index), watching);
-        all = {
-          ...next,
-          account: together(all.account, next.account),
-          events: all.events + next.events,
-          faults: all.faults + next.faults,
-        };
-      }
+      for (let index = 1; seed !== undefined && index < cases.length; index++)
+        all = bothOutcomes(all, await play(marked(at(index).draw(seed), index), watching));
       return all;
     },
-    toHarm: (drawn, ...rest) => at(drawn.case?.index).toHarm?.(drawn, ...rest) ?? null,
+    toHarms: (drawn, ...rest) => at(drawn.case?.index).toHarms?.(drawn, ...rest) ?? [],
     shrink: (drawn, ...rest) => at(drawn.case?.index).shrink(drawn, ...rest),
     exhibit: (drawn, ...rest) => at(drawn.case?.index).exhibit(drawn, ...rest),
   };

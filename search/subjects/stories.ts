@@ -28,20 +28,21 @@ import { Audit, type Convergence } from '../fuzz/convergence.ts';
 import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import { type Drawn, type Outcome, STUCK, type Subject, type SubjectOfStories } from '../subject.ts';
-import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { aimedAt } from '../guided/aimedAt.ts';
 import { anyFaults } from '../guided/anyFaults.ts';
 import { withGuidedRuns } from '../guided/guidedRuns.ts';
-import { continuedToHarm } from '../guided/harmAfter.ts';
+import type { SpaceOfRuns } from '../guided/guidedSearch.ts';
+import { continuedToHarms } from '../guided/harmAfter.ts';
 import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
+import type { Share } from '../guided/spans.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import { withOtherDelays } from './expectations.ts';
-import { withEachFault } from './eachFault.ts';
 import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
 import { DEFAULT_RELEASE } from '../../model/release.ts';
-import { namedBugs, unlessAccepted, withFixed } from './accepting.ts';
+import { namedBugs, unlessAccepted } from './accepting.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { endEarly } from '../../scenarios/story/resolve/endEarly.ts';
 import { drawWithin, type FaultLimits } from '../faultLimits.ts';
@@ -149,18 +150,16 @@ export interface StoryOptions extends FaultLimits {
   /** An option has changed a built-in story, so its expectations are left out. */
   readonly isAdapted?: boolean;
   readonly find?: HarmName | undefined;
-  /** With this seed, each single fault is tried, and no random run. */
-  readonly eachFault?: string | undefined;
+  /** That of the search. It chooses the moments of the single faults. */
+  readonly seed?: string | undefined;
+  /** The search ends after the last single fault. */
+  readonly isEachFault?: boolean | undefined;
   /** The bugs whose failures do not count. */
   readonly accept?: readonly string[] | undefined;
 }
 
-export const shareFor = (find?: HarmName) =>
-  find === undefined
-    ? 'some'
-    : find === 'split-brain' || find === 'lost-write'
-      ? 'levelsAndMost'
-      : 'levelsAndSome';
+export const shareFor = (find?: HarmName): Share =>
+  find === 'split-brain' || find === 'lost-write' ? 'most' : 'some';
 
 function inStoryAsWritten(remark: Remark): LocalText {
   const sentenceIn = (language: Language): string =>
@@ -201,19 +200,39 @@ const notRecovered = (
   text: { id, params: { seed } },
 });
 
+/** The independent runs of a story, and what other runs of its search need. */
+export interface RandomRuns {
+  readonly subject: SubjectOfStories;
+  readonly frame: Frame;
+  readonly space: SpaceOfRuns;
+  /** Of the story as it is written. */
+  readonly asWritten: Account;
+  /** Where only a bug can give a split brain, it is rare, and most of the answer to that question is what an old leader does. */
+  readonly measuresOverlaps: boolean;
+  /** @returns A run in which two leaders may overlap for long. */
+  readonly drawOverlap: (seed: string) => Drawn;
+}
+
 /**
  * The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. The account
  * of each run includes that of the story as it is written.
  */
-export function storySubject(
+export function randomRuns(
   own: Scenario,
-  { isFull = false, isAdapted = false, find, verbs, maxFaults, accept = [], eachFault }: StoryOptions = {},
+  {
+    isFull = false,
+    isAdapted = false,
+    find,
+    verbs,
+    maxFaults,
+    accept = [],
+    isEachFault,
+    seed: ofTable,
+  }: StoryOptions = {},
   onFailedAsWritten?: (remark: Remark) => void,
-): Subject & { readonly frame: Frame } {
-  const gaps = find === 'split-brain' && eachFault === undefined ? gapsIn(own, verbs) : null;
+): RandomRuns {
+  const gaps = find === 'split-brain' && isEachFault !== true ? gapsIn(own, verbs) : null;
   const isForOverlaps = gaps !== null && rulesOutSplitBrain(gaps);
-  // Where only a bug can give a split brain, it is rare, and most of the answer is what an old leader does.
-  const drawsOverlaps = gaps?.setup.length === 0;
   const frame = {
     ...frameOf(own),
     verbs: verbs ?? (isForOverlaps ? overlapVerbs : undefined),
@@ -221,6 +240,7 @@ export function storySubject(
     watchesLeaders: gaps !== null,
   };
   const { expectedInRecovery: expected, eventsMax } = frame;
+  const asksAll = ofTable !== undefined && find === undefined && !expected.includes(LEADERLESS);
   const inEachRun = (entry: Entry): Account => {
     if (entry.kind === 'expectation') return isAdapted ? [] : [{ ...entry, runs: 0, isAsWritten: true }];
     // What is added may hide a failure of the story.
@@ -234,15 +254,16 @@ export function storySubject(
   const asWritten = together(idle, plain).flatMap(inEachRun);
   const isNews = ({ of }: Entry): boolean => !badIn(plain).some(({ name }) => name === of);
   const space = storySpace(frame, find !== undefined);
+  const draw = (seed: string, added: 'workload' | 'overlap'): Drawn =>
+    drawWithin({ verbs, maxFaults }, seed, (own) => ({
+      story: addTo(frame, own, added),
+      kept: frame.story.steps.length,
+    }));
   const independent: SubjectOfStories = {
     ...ofStories(space),
     idleSteps: () => idle,
-    toHarm: (...failing) => continuedToHarm(...failing, { moves: space, expected: frame.expected }),
-    draw: (seed) =>
-      drawWithin({ verbs, maxFaults }, seed, (one) => ({
-        story: addTo(frame, one, drawsOverlaps ? 'overlap' : 'workload'),
-        kept: frame.story.steps.length,
-      })),
+    toHarms: (...failing) => continuedToHarms(...failing, { moves: space, frame }),
+    draw: (seed) => draw(seed, isForOverlaps ? 'overlap' : 'workload'),
     play(drawn, watching) {
       const { story } = drawn;
       const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
@@ -286,7 +307,8 @@ export function storySubject(
       if (verdict.because.id === 'fuzz.unexplained' && isLate && frame.ids.every(serves))
         return outcomeOf(played, null);
       const isOwn = !frame.recovers && isHinderedByFault(resolved.run, run);
-      const isOpen = find === 'outage' && writableLeader(run.world.states()) === null;
+      const isOpen =
+        (find === 'outage' || (asksAll && frame.recovers)) && writableLeader(run.world.states()) === null;
       return outcomeOf(
         isOpen
           ? { ...played, account: [...played.account, notRecovered(story, 'account.notRecovered')] }
@@ -295,20 +317,25 @@ export function storySubject(
       );
     },
   };
-  const aimed = find === undefined ? independent : aimedAt(independent, find, space);
-  // The few tries of a level are not spent on accepted bugs.
-  const ofLevels = accept.length === 0 ? frame : { ...frame, story: withFixed(frame.story, accept) };
-  const harms = find === undefined ? harmNames : [find];
-  if (eachFault !== undefined)
-    return { ...withEachFault(aimed, ofLevels, { seed: eachFault, harms, account: asWritten }), frame };
-  const guide = {
+  const measuresOverlaps = gaps?.setup.length === 0;
+  return {
+    subject: independent,
+    frame,
     space,
-    frame: ofLevels,
-    events: frame.events,
-    find,
-    share: shareFor(find),
-    drawsOverlaps,
-    account: asWritten,
-  } as const;
-  return { ...(isForOverlaps ? aimed : withGuidedRuns(aimed, guide)), frame };
+    asWritten,
+    measuresOverlaps,
+    drawOverlap: (seed) => draw(seed, 'overlap'),
+  };
+}
+
+/** Random and coverage-guided runs of a story: for claims, for one bug, or for two leaders where the protocol rules out a split brain. */
+export function storySubject(...given: Parameters<typeof randomRuns>): Subject & { readonly frame: Frame } {
+  const { subject, frame, space, asWritten: account } = randomRuns(...given);
+  const [own, { find, verbs } = {}] = given;
+  const aimed = find === undefined ? subject : aimedAt(subject, find, space);
+  if (find === 'split-brain' && rulesOutSplitBrain(gapsIn(own, verbs))) return { ...aimed, frame };
+  return {
+    ...withGuidedRuns(aimed, { space, events: frame.events, find, share: shareFor(find), account }),
+    frame,
+  };
 }

@@ -1,0 +1,69 @@
+/**
+ * The order in which a story or a `zoo.cfg` is searched: no fault and each single fault, clients around a fault, few faults at chosen
+ * moments, and then random ones. A run is the same whatever the budget is, and whichever guarantee is asked about.
+ */
+import type { Span } from '../guided/spans.ts';
+
+/** What a search by levels favours. It notes every harm. */
+export type Aim = 'split-brain' | 'lost-write';
+
+/** Plain data. */
+export interface Order {
+  /** So many runs have all single faults. */
+  readonly singleRuns: number;
+  /** Each has a search by levels. */
+  readonly aims: readonly Aim[];
+  /** Of each such search. */
+  readonly levelRuns: number;
+}
+
+export type Stage =
+  /** `from` and `to`: places in the list of single faults. */
+  | { readonly kind: 'single'; readonly from: number; readonly to: number }
+  | { readonly kind: 'clients' }
+  | { readonly kind: 'levels'; readonly aim: Aim; readonly span: Span }
+  | { readonly kind: 'random' };
+
+/**
+ * The faults of one run spare each other's continuations, so large runs are cheaper; but more than 200 would delay an interruption by
+ * seconds. The first runs are small, so that a search of a few runs stays quick.
+ */
+const BATCH = { growth: 4, max: 200 };
+const GROWING_RUNS = BATCH.max / BATCH.growth;
+
+const LEVEL_RUNS = { min: 50, max: 100 };
+/** The default search ends after these. Coverage-guided runs come later. */
+const RANDOM_RUNS = 200;
+
+function faultsBefore(run: number): number {
+  const growing = Math.min(run, GROWING_RUNS);
+  return (BATCH.growth * growing * (growing + 1)) / 2 + (run - growing) * BATCH.max;
+}
+
+/** @param singleFaults - How many there are. A story with more of them has more states worth another fault, too. */
+export function orderFor(singleFaults: number, aims: readonly Aim[]): Order {
+  let singleRuns = 1;
+  while (faultsBefore(singleRuns) < singleFaults) singleRuns++;
+  const levelRuns = Math.max(LEVEL_RUNS.min, Math.min(LEVEL_RUNS.max, Math.ceil(1.4 * singleRuns)));
+  return { singleRuns, aims, levelRuns };
+}
+
+export const firstRandomRun = ({ singleRuns, aims, levelRuns }: Order): number =>
+  singleRuns + 1 + aims.length * levelRuns;
+
+export const defaultRunsOf = (order: Order): number => firstRandomRun(order) + RANDOM_RUNS;
+
+export function stageOf(run: number, { singleRuns, aims, levelRuns }: Order): Stage {
+  if (run < singleRuns)
+    return {
+      kind: 'single',
+      from: faultsBefore(run),
+      to: run + 1 < singleRuns ? faultsBefore(run + 1) : Infinity,
+    };
+  if (run === singleRuns) return { kind: 'clients' };
+  const number = Math.floor((run - singleRuns - 1) / levelRuns);
+  const [aim, from] = [aims[number], singleRuns + 1 + number * levelRuns];
+  return aim === undefined
+    ? { kind: 'random' }
+    : { kind: 'levels', aim, span: { from, to: from + levelRuns } };
+}

@@ -3,9 +3,8 @@
  * stories violate it, and fast-check shrinks one to a few steps. This file uses only what the package exports: docs/reference/invariants.md describes it.
  */
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { always, anyStory, assertHolds, type Claim, type Scenario, sometimes } from 'zablab/vitest';
-import { checked } from './support/checked.ts';
 
 const isFull = process.env['ZABLAB_FULL'] !== undefined;
 const runs = isFull ? 400 : 15;
@@ -129,23 +128,10 @@ it('ZAB keeps all of its promises, in stories whose logs diverge', () => {
   assertHolds(stories(), { runs, claims: { ...claims, 'a log is truncated': sometimes('truncated') } });
 });
 
-/** A bug also violates built-in properties. Only the claim itself counts here. */
-function violates(story: Scenario, claim: Claim): boolean {
-  try {
-    assertHolds(story, { claims: { 'the promise': claim } });
-    return false;
-  } catch (error) {
-    return String(error).endsWith('the promise');
-  }
-}
-
 describe.each(isFull ? promises : promises.slice(-1))('$name', ({ claim, bug, story: written }) => {
-  it(`is violated by ${bug}, in a few steps`, async () => {
-    const holds = fc.property(
-      written ? fc.constant(written) : stories(bug),
-      (story) => !violates(story, claim),
-    );
-    const { counterexample } = await checked(holds, { numRuns: 400, seed: 1 });
-    expect(counterexample?.[0].steps.length).toBeLessThanOrEqual(8);
+  it(`is violated by ${bug}, in a few steps`, () => {
+    using notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    assertHolds(written ? fc.constant(written) : stories(bug), { claim, violated: true, runs: 400 });
+    expect(notes).toHaveBeenLastCalledWith(expect.stringMatching(/the shortest story has [1-8] steps?\n/));
   });
 });

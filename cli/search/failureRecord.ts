@@ -3,7 +3,7 @@ import { fixesAfter, releaseMeant } from '../../model/index.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { writeSteps } from '../../scenarios/story/syntax/writeStory.ts';
 import { isBuiltIn } from '../../search/damage/inquiry.ts';
-import { type Failure, isLate, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { type Failure, isLate, isOwn, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { GUARANTEE } from '../../search/programs/builtIn.ts';
 import { STUCK } from '../../search/subject.ts';
 import { locationOf } from '../live/programs/places.ts';
@@ -80,6 +80,7 @@ export async function failureOf(found: Found, wording: Wording, context: Context
   const { exhibit, procedure, faults } = examined;
   const { continuations } = shrunk ?? {};
   const bugs = (examined.mistake?.known ?? examined.knownBug)?.names;
+  const hasOpenClaims = !isOwn(exhibit.failure) && (exhibit.parts?.properties?.length ?? 0) > 0;
   const told = {
     ...exhibit,
     story: withOriginsOf(exhibit.story, wording.origin?.cases?.[drawn.case?.index ?? 0], drawn.kept),
@@ -92,7 +93,7 @@ export async function failureOf(found: Found, wording: Wording, context: Context
   return {
     ...brief,
     atUs: exhibit.failure.atUs,
-    claims: exhibit.claims,
+    claims: exhibit.claims ?? (hasOpenClaims ? 'unknown' : undefined),
     ...(bugs && { toAccept: { bugs, before: drawn.story.ensemble.fixes ?? [] } }),
     steps: shrunk === null ? [] : writeSteps(story),
     ...(group.property !== STUCK && inquiryPart({ ...examined, ...(remedy && { remedy }) }, told, context)),

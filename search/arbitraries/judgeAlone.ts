@@ -10,7 +10,8 @@ import {
 } from '../../scenarios/run/account/account.ts';
 import { ADDED_MISSED, ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
 import { judgeClaims } from '../../scenarios/run/claims/judgeClaims.ts';
-import type { Failure } from '../../scenarios/run/failure.ts';
+import { claimsAlone } from '../../scenarios/run/claims/claimsAlone.ts';
+import { type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { failureIn } from '../../scenarios/run/judge.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -26,6 +27,17 @@ export interface JudgedAlone extends Pick<Played, 'run' | 'isCutShort'> {
   readonly added: Account;
   /** Nothing in the story excuses the refusal of a request, so it is a mistake in the test. */
   readonly isRefused: boolean;
+  /** If its failure is that of a built-in property: what the claims make of the whole run. */
+  readonly claims?: 'held' | 'unknown';
+}
+
+/** A claim comes first, also if a built-in property was violated before it. */
+export function withClaimsFirst(judged: JudgedAlone, claims: readonly Property<ZabProcess>[]): JudgedAlone {
+  if (judged.failure === null || isOwn(judged.failure) || claims.length === 0) return judged;
+  const alone = claimsAlone(judged.story, claims);
+  return alone.verdict === 'violated'
+    ? { ...judged, failure: alone.failure, story: alone.story }
+    : { ...judged, claims: alone.verdict };
 }
 
 /** Whether it is enough that another story reaches it. */

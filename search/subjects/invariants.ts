@@ -26,7 +26,8 @@ import { hasAddedRequests, onlyOfLoss, withOnly } from './addedWrites.ts';
 import { idleSteps } from './idleSteps.ts';
 import { outcomeOf, shareFor, type StoryOptions, storySubject } from './stories.ts';
 import { tidied } from '../guided/shrinkToHarm.ts';
-import { ifPossible } from '../../sim/data/thrown.ts';
+import { claimsAlone } from '../../scenarios/run/claims/claimsAlone.ts';
+import { duration } from '../../scenarios/text/format.ts';
 
 /** Plain data. */
 export interface Added extends StoryOptions, Pick<Question, 'asked' | 'isChosen'> {
@@ -154,18 +155,25 @@ export class InvariantSubject implements Subject {
       property === EXPECTED
         ? judgeClaims(story, this.claims, story.seed === this.given.seed ? {} : this.limits())
         : playStory(resolveScenario(story), { property, parts });
-    const claims = failure === null || isOwn(failure) ? undefined : this.claimsIn(story);
+    const claims =
+      failure === null || isOwn(failure) || this.claims.length === 0
+        ? undefined
+        : this.claimsIn(this.toItsEnd(story));
     if (failure === null) return null;
     const exhibit = { story, failure, claims, ...(property !== EXPECTED && { parts }) };
     return { ...exhibit, knownBug: bugOfClaim(exhibit) };
   };
 
-  /** @returns Undefined if they cannot say, as when one throws at data that its author does not know. */
+  /** @returns Undefined if they could not be checked to the end. */
   private claimsIn(story: Scenario): Exhibit['claims'] {
-    const options = { parts: { ...UNWATCHED, properties: this.claims }, eventsMax: EVENTS_OF_REPLAY };
-    const played = ifPossible(() => playStory(resolveScenario(story), options));
-    if (played === null || played.isCutShort) return undefined;
-    return played.failure === null ? 'held' : played.failure.finding && 'violated';
+    const { verdict } = claimsAlone(story, this.claims, { eventsMax: EVENTS_OF_REPLAY });
+    return verdict === 'unknown' ? undefined : verdict;
+  }
+
+  /** Shrinking ends a story at its violation, before the later steps of the user. */
+  private toItsEnd(story: Scenario): Scenario {
+    const [own, written] = [story, this.written()].map((one) => resolveScenario(one).run.untilUs);
+    return { ...story, until: duration(Math.max(own ?? 0, written ?? 0)) };
   }
 
   /** A built-in property has ended the story early. A claim comes first, if the rest of the story violates it. */
@@ -192,7 +200,8 @@ export class InvariantSubject implements Subject {
     // The added requests can violate a claim by themselves. Then they do so with the fix, too.
     const isViolated =
       failure?.finding !== undefined ||
-      (this.claimsIn(run.story) === 'violated' && this.claimsIn((outcome.failed ?? drawn).story) === 'held');
+      (this.claimsIn(run.story) === 'violated' &&
+        this.claimsIn((outcome.failed ?? drawn).story) !== 'violated');
     const ofClaim = isViolated ? [violatingClaim(accepted)] : [];
     return { ...outcome, account: [...outcome.account, ...ofClaim] };
   }

@@ -133,12 +133,7 @@ it('a violated property has its time and its sentence', async () => {
       sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
     },
   });
-  const parts = [
-    'before it is on its disk',
-    'Here the bug acts',
-    '1.004 s  This violates .{1,6}proposals are synced',
-    'variants: [ ack-before-sync ]',
-  ];
+  const parts = ['before it is on its disk', 'The bug acts at 1.004 s', 'variants: [ ack-before-sync ]'];
   for (const report of [junit, sarif])
     expect(report).toMatch(new RegExp(parts.map((part) => part.replace('[', '\\[')).join('.*'), 's'));
 });

@@ -1,4 +1,5 @@
 /** What a claim sees of logs, disks, votes and voters. */
+import * as fc from 'fast-check';
 import { afterAll, expect, it, vi } from 'vitest';
 import { breachOf } from '../../api/fastCheck.ts';
 import {
@@ -166,9 +167,31 @@ it.each([
 it('a failure of a built-in property alone says that the claim held', () => {
   const story = storyOf([write], { variants: ['ack-before-sync'] });
   const oneLeader = never(({ servers }) => servers.filter(({ mode }) => mode === 'leader').length > 1);
-  expect(textOf(story, oneLeader)).toContain('Your claim is not violated');
-  expect(textOf({ ...story, disk: { sync: '50ms' } } as never, onQuorum)).not.toContain('Your claim is not');
+  expect(textOf(story, oneLeader)).toMatch(/^(?:Error: )?✗ Your claim held/);
+  expect(textOf({ ...story, disk: { sync: '50ms' } } as never, onQuorum)).not.toContain('Your claim held');
 });
+
+it('a claim that had nothing to check, or has thrown, is not said to have held', () => {
+  const story = storyOf([write, { at: '2s', kill: 1 }], { variants: ['ack-before-sync'] });
+  const idle = always('truncated', () => true);
+  const throwing = always(({ atMs }) => atMs < 1_900 || JSON.parse('{'));
+  for (const claim of [idle, throwing])
+    expect(textOf(story, claim)).toMatch(/^(?:Error: )?✗ Your claim could not be checked to the end/);
+});
+
+it.each([
+  ['its own story', storyOf([write], { variants: ['ack-before-sync'] })],
+  ['drawn stories', fc.constant(storyOf([write], { variants: ['ack-before-sync'] }))],
+])(
+  'a canary of %s that meets only a built-in property says so, and does not advise expecting it',
+  async (_, story) => {
+    const claim = always(({ servers }) => servers.length === 3);
+    const options = { story, claim, violated: true, runs: 2, folder: place.path };
+    const text = await assertInvariant('canary', options as never).then(() => 'passed', String);
+    expect(text).toMatch(/found only other failures[^]*proposals are synced before their ACK/);
+    expect(text).not.toMatch(/violated: |invariant held/);
+  },
+);
 
 it('a new leader has committed its history as soon as it is seen to lead', () => {
   const story = storyOf([], {
@@ -191,9 +214,7 @@ it('a search does not say that a claim held, if the story of its report violates
     runs: 20,
     folder: place.path,
   };
-  await expect(assertInvariant('no ACK', options)).rejects.toThrow(
-    /claim +This story violates your claim, too/,
-  );
+  await expect(assertInvariant('no ACK', options)).rejects.toThrow(/^✗ Your claim is violated/);
 });
 
 it('calls a claim when a failed append leaves the log, although the server reports nothing', () => {

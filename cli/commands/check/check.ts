@@ -30,7 +30,6 @@ import {
 } from '../../output/report/record.ts';
 import { causeOf, headlinesOf } from '../../output/report/inquiry.ts';
 import {
-  acceptLines,
   belowHeadlines,
   headlineLines,
   type Layout,
@@ -167,7 +166,7 @@ async function checkAll(
   return done;
 }
 
-/** What was missed has a line each. The last line has the place of the first failure, and the commands that show it. */
+/** A failure gets its report. What was missed has a line each, and then its place and the command that shows it. */
 function linesOf(
   checked: CheckResult,
   done: readonly CheckResult[],
@@ -177,7 +176,7 @@ function linesOf(
 ): readonly string[] {
   const { paint } = layout;
   const name = padEnd(oneLine(checked.shown), nameWidth);
-  if (checked.kind === 'judged' && checked.failures[0]?.inquiry !== undefined)
+  if (checked.kind === 'judged' && checked.subject !== 'homework' && checked.failures[0] !== undefined)
     return reportLines(checked, checked.failures[0], done, name, layout, context);
   const place = checked.row && `${checked.row.path}:${checked.row.line}`;
   const text = oneLine(
@@ -187,25 +186,20 @@ function linesOf(
     return [
       `${checked.kind === 'judged' ? paint.green('✓') : paint.yellow('-')} ${name}  ${paint.dim(text)}`,
     ];
-  const first = checked.kind === 'judged' ? (checked.failures[0] ?? null) : null;
-  const parts = first?.condition?.split(' · ').map(oneLine) ?? [];
-  const lead = parts.reduce((rest, part) => rest.replace(` · ${part}`, ''), text);
   const lines = [
-    `${statusOf(checked) === 'noVerdict' ? paint.yellow('?') : paint.red('✗')} ${name}  ${lead}`,
-    ...parts.flatMap((clause) => wrap(`  ${clause}`, layout.columns, '    ')),
+    `${statusOf(checked) === 'noVerdict' ? paint.yellow('?') : paint.red('✗')} ${name}  ${text}`,
   ];
   if (checked.kind !== 'judged') return lines;
   const errors = errorsOf(checked, context);
   const inFirstLine = Math.max(1, checked.failures.length);
   const places = errors.slice(0, inFirstLine).flatMap((error) => placeOf(checked, error) ?? []);
-  const ways = [...places.slice(0, 1), repeatOf(checked, first), first?.commands?.replay ?? []].flat();
+  const ways = [...places.slice(0, 1), repeatOf(checked)];
   return [
     ...lines,
     ...errors
       .slice(inFirstLine)
       .flatMap((error) => wrap(`  ${oneLine(placedText(checked, error))}`, layout.columns, '    ')),
     ...(checked.subject === 'homework' ? [] : [`  ${paint.dim(oneLine(ways.join(' · ')))}`]),
-    ...acceptLines(checked, layout, context),
   ];
 }
 

@@ -2,7 +2,7 @@
 import { playStory, resolveScenario } from '../../../api/runs.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
 import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
-import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';
+import { EXPECTED, type Failure, isOwn, LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { type Drawn, numberIn, STUCK, type Subject } from '../../../search/subject.ts';
 import { LOOP } from '../../../search/programs/programSubject.ts';
 import { verbIn } from '../../../scenarios/story/verbs/all.ts';
@@ -12,6 +12,7 @@ import type { ProgramResult } from '../../live/programs/programResult.ts';
 import { never } from '../../../scenarios/run/claims/forms.ts';
 import { type Claims, stated } from '../../../scenarios/run/claims/stated.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
 import type { FoundFailure } from '../../../search/tally.ts';
 
 /** True: the claim of the test. Otherwise the name of a built-in property, or a part of the message. */
@@ -114,12 +115,46 @@ async function needsFaults(subject: Subject, claim: TestTarget, { story }: Drawn
   return failure === null || claim.kindOf(failure) !== 'keeperError';
 }
 
-/** @returns The value of `violated` that expects this failure, as code. */
-export function violatedFor({ property, message }: Failure, { properties }: TestTarget): string {
-  if (properties.length === 1 && properties.includes(property)) return 'true';
+/** A failure that a canary does not expect. */
+export interface Unexpected {
+  /** A claim is violated before any server has served. */
+  readonly isEarly: boolean;
+  /** The value of `violated` that expects it, as code. Null for a built-in check: a canary that expects one tests nothing of its own. */
+  readonly value: string | null;
+}
+
+export const unexpected = (failure: Failure, story: Scenario, { properties }: TestTarget): Unexpected => ({
+  isEarly: properties.includes(failure.property) && isBeforeService(story, failure),
+  value: violatedFor(failure, properties),
+});
+
+function violatedFor(failure: Failure, claims: readonly string[]): string | null {
+  const { property, message } = failure;
+  const isOfTest =
+    claims.length === 0 ? isOwn(failure) && property !== LEADERLESS : claims.includes(property);
+  if (!isOfTest) return null;
+  if (claims.length === 1) return 'true';
   const [line = ''] = (message ?? '').replace(/^KeeperError: /, '').split('\n');
-  const text = propertyNames.includes(property) ? property : line || property;
-  return `'${text.replaceAll(/['\\]/g, '\\$&')}'`;
+  return `'${(line || property).replaceAll(/['\\]/g, '\\$&')}'`;
+}
+
+/**
+ * A canary skips checks that the same test has without `violated`, so it never says that the invariant held.
+ *
+ * @returns Why a canary has not found its failure.
+ */
+export function missedMessage(
+  violated: Violated,
+  other: Unexpected | null,
+  runs: number,
+  isDrawn: boolean,
+): CliMessage {
+  const params = { runs, expected: violated === true ? null : String(violated) };
+  if (other === null) return { id: 'invariant.notFound', params };
+  if (other.isEarly) return { id: 'invariant.tooEarly', params: {} };
+  return other.value === null
+    ? { id: 'invariant.onlyBuiltIn', params: { ...params, isDrawn } }
+    : { id: 'invariant.otherFailure', params: { ...params, value: other.value } };
 }
 
 /** Searches on after failures that are not the expected one. */
@@ -127,7 +162,7 @@ export class Canary {
   /** Whether the failure that has ended the search is the expected one, and not a mistake. */
   isFound = false;
   /** The first failure that was not expected. */
-  other: (FoundFailure & { readonly isEarly: boolean }) | null = null;
+  other: (FoundFailure & Unexpected) | null = null;
   readonly subject: Subject;
   /** The same runs, with the failures that are not expected. */
   readonly ofAllFailures: Subject;
@@ -163,7 +198,7 @@ export class Canary {
         this.other ??= {
           index: runs.get(drawn) ?? 1,
           failure,
-          isEarly: properties.includes(failure.property) && isBeforeService(failed.story, failure),
+          ...unexpected(failure, failed.story, claim),
         };
         return { ...outcome, failure: null };
       },

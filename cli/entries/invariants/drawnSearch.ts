@@ -10,11 +10,18 @@ import type { Calling } from '../../../scenarios/run/claims/calls.ts';
 import { withSteadyEnd } from '../../../scenarios/run/steadyEnd.ts';
 import { storyWarnings } from '../../stories/warnings.ts';
 import { DrawnStories } from '../../../search/arbitraries/drawnStories.ts';
-import { judgeAlone, type JudgedAlone } from '../../../search/arbitraries/judgeAlone.ts';
+import { judgeAlone, type JudgedAlone, withClaimsFirst } from '../../../search/arbitraries/judgeAlone.ts';
 import { withoutKnownBug } from '../../../search/arbitraries/judgeDrawn.ts';
 import { storyOf } from '../../search/code/invariant.ts';
 import { fastCheck } from './arbitraries.ts';
-import { builtInMeant, claimOfInvariant, isExpectedOf } from './canary.ts';
+import {
+  builtInMeant,
+  claimOfInvariant,
+  isExpectedOf,
+  type TestTarget,
+  type Unexpected,
+  unexpected,
+} from './canary.ts';
 import { type DrawnOptions, RUNS, type Stories } from './options.ts';
 import type { TestReport } from './report.ts';
 import { acceptedBugs } from '../../search/acceptOption.ts';
@@ -36,6 +43,8 @@ export interface DrawnResult {
   readonly account: Account;
   /** The simplest story with the failure that was found first; of a canary, with the one that it expects. */
   readonly failed: JudgedAlone | null;
+  /** The first failure that a canary does not expect. */
+  readonly other: (Unexpected & { readonly judged: JudgedAlone }) | null;
 }
 
 /** @returns If the story fails, and does not with these bugs fixed, that run. */
@@ -65,6 +74,20 @@ function judgedWithout(
   return { ...fixed, account: [...fixed.account, acceptedEntry(bugs), ...ofClaim] };
 }
 
+const isViolating = ({ failure }: JudgedAlone, { properties }: TestTarget): boolean =>
+  properties.includes(failure?.property ?? '');
+
+/** @param wanted - The failure that is being shrunk, or the built-in property that a canary expects. Another one may come before it. */
+function withFailureOf(
+  wanted: string | undefined,
+  judged: JudgedAlone,
+  properties: readonly Property<ZabProcess>[],
+): JudgedAlone {
+  if (wanted === undefined || judged.failure?.property === wanted) return judged;
+  const { failure } = playStory(resolveScenario(judged.story), { property: wanted, parts: { properties } });
+  return failure === null ? judged : { ...judged, failure };
+}
+
 export function searchDrawn(
   name: string,
   stories: Stories,
@@ -80,6 +103,7 @@ export function searchDrawn(
   const accept = acceptedBugs(options.accept, 'accept');
   const drawn = new DrawnStories();
   let failed: JudgedAlone | null = null;
+  let other: DrawnResult['other'] = null;
   let hasWarned = false;
   const failureOf = (story: Scenario): JudgedAlone | null => {
     const { properties } = stated(name, options, story, calling, 'drawn');
@@ -87,30 +111,29 @@ export function searchDrawn(
     for (const one of warnings) report.note(tellWarning(one, report.context.language));
     hasWarned ||= warnings.length > 0;
     report.noteStory(story);
-    const names = properties.map((one) => one.name);
+    const target = claimOfInvariant(
+      properties.map((one) => one.name),
+      options,
+    );
     const accepted = judgedWithout(accept, story, properties);
     // A canary says itself which failure it asks about.
     const judged = violated === false ? withoutKnownBug(accepted, properties) : accepted;
     if (failed === null && judged.failure === null) drawn.add(judged, 'counts');
     if (judged.failure === null)
       return failed === null && judged.isRefused && violated === false ? judged : null;
-    // A claim comes first, also if a built-in property was violated before it.
-    const wanted = failed?.failure ? [failed.failure.property] : [builtInMeant(violated) ?? names].flat();
-    const later = wanted.includes(judged.failure.property)
-      ? null
-      : wanted
-          .map(
-            (one) =>
-              playStory(resolveScenario(judged.story), { property: one, parts: { properties } }).failure,
-          )
-          .find((one) => one !== null);
-    const failure = later ?? judged.failure;
+    const wanted = failed?.failure?.property ?? builtInMeant(violated);
+    const first = withClaimsFirst(judged, properties);
+    const isFirstClaim = violated === false && failed?.claims !== undefined && isViolating(first, target);
+    const told = isFirstClaim ? first : withFailureOf(wanted, first, properties);
+    const failure = told.failure ?? judged.failure;
     const isWanted =
       violated === false
-        ? failed === null || wanted.includes(failure.property)
-        : isExpectedOf(violated, claimOfInvariant(names, options), judged.story, failure);
-    if (!isWanted && failed === null) drawn.stories++;
-    return isWanted ? { ...judged, failure } : null;
+        ? failed === null || isFirstClaim || failure.property === wanted
+        : isExpectedOf(violated, target, told.story, failure);
+    if (isWanted) return told;
+    if (failed === null) drawn.stories++;
+    other ??= { judged: told, ...unexpected(failure, told.story, target) };
+    return null;
   };
   let mistake: { readonly error: unknown } | null = null;
   const holds = (given: unknown): boolean => {
@@ -133,5 +156,5 @@ export function searchDrawn(
   if (mistake !== null) throw (mistake as { readonly error: unknown }).error;
   if (drawn.stories === 0 && (failed as unknown) === null) throw new TypeError('fast-check has run no story');
   const { account = drawn.accountOf(true) } = (failed ?? {}) as Partial<JudgedAlone>;
-  return { drawn, account, failed: verdictOf(account) === 'failed' ? failed : null };
+  return { drawn, account, other, failed: verdictOf(account) === 'failed' ? failed : null };
 }

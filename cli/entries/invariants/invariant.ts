@@ -16,7 +16,7 @@ import type { FailureRecord } from '../../output/report/record.ts';
 import { placeIn } from '../../search/failureRecord.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { type CliMessage, tell } from '../../terminal/language/message.ts';
-import { Canary, preferring, type Violated, violatedFor } from './canary.ts';
+import { Canary, missedMessage, preferring, type Violated } from './canary.ts';
 import { requireDrawn } from './assertHolds.ts';
 import { areStories, type DrawnInvariant, type TestOptions, requireValid, RUNS } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
@@ -141,18 +141,10 @@ class Test {
       return { account, text: () => report.textOf(account) };
     }
     const other = found ?? canary.other;
-    const expected = violated === true ? null : String(violated);
     const sentence = report.context.text(
-      found !== null
-        ? { id: 'invariant.notViolation', params: {} }
-        : canary.other?.isEarly === true
-          ? { id: 'invariant.tooEarly', params: {} }
-          : other === null
-            ? { id: 'invariant.held', params: { runs, expected } }
-            : {
-                id: 'invariant.otherFailure',
-                params: { runs, expected, value: violatedFor(other.failure, this.search.claim) },
-              },
+      found === null
+        ? missedMessage(violated, canary.other, runs, false)
+        : { id: 'invariant.notViolation', params: {} },
     );
     const again = other && (await this.run(canary.ofAllFailures, { first: other.index, runs: 1 }));
     const failures = again?.reports.map((one) => this.recordOf(one, summary.account)) ?? [];

@@ -1,13 +1,11 @@
 /** The safety argument of a failure: in its record, in a terminal and in JSON. */
 import type { Language } from '../../../scenarios/text/language.ts';
-import type { Step } from '../../../search/argument/step.ts';
+import type { Argument } from '../../../search/argument/step.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { unbroken } from '../../terminal/width.ts';
 import type { ArgumentStep, FailureRecord, InquiryRecord } from './record.ts';
 
-export const argumentRecord = (
-  argument: readonly (Step & Pick<ArgumentStep, 'stake'>)[],
-): readonly ArgumentStep[] =>
+export const argumentRecord = (argument: Argument): readonly ArgumentStep[] =>
   argument.map(({ fails, servers, text, origins, stake }) => ({
     fails,
     servers,

@@ -159,11 +159,9 @@ export const causeTexts = (failure: Failed, context: Context): readonly string[]
 ];
 
 function otherCauseTexts({ inquiry }: Failed, context: Context): readonly string[] {
-  const alone = inquiry?.mistake?.alone;
-  // Synchronisation repairs a lost disk. If that step is false, the disk is not to blame.
-  const faults = inquiry?.argument?.at(-1)?.fails === 'synchronisation' ? undefined : inquiry?.faults;
+  const [alsoNeeded, faults] = [inquiry?.mistake?.alsoNeeded, inquiry?.faults];
   return [
-    ...(alone === undefined ? [] : [context.text(recordMessage('record.alone', { harms: alone }))]),
+    ...(alsoNeeded === undefined ? [] : [wordsIn(context.language).alsoNeeds(alsoNeeded)]),
     ...(inquiry?.goesAwayWithout === undefined
       ? []
       : [wordsIn(context.language).goesAway(inquiry.goesAwayWithout)]),
@@ -206,17 +204,10 @@ const ZOOKEEPER = '/usr/share/java/zookeeper.jar';
 const unpackedAt = (release: string): string => `apache-zookeeper-${release}-bin`;
 
 /** Real servers have the bugs of their release, their settings and the faults, but no injected bug, changed rule or invented fix. */
-function isOfRealServers({
-  mistake,
-  faults,
-  procedure,
-  goesAwayWithout,
-  needs,
-  real,
-}: InquiryRecord): boolean {
+function isOfRealServers({ mistake, faults, procedure, goesAwayWithout, real }: InquiryRecord): boolean {
   if (real?.approximations.includes('fixes') === true) return false;
   if (mistake !== null) return mistake.known !== null;
-  return (faults ?? procedure ?? goesAwayWithout ?? needs[0]) !== undefined;
+  return (faults ?? procedure ?? goesAwayWithout) !== undefined;
 }
 
 /** @returns The command that plays the story on real servers, if they can have its failure. `conform` takes the same words as `view`. */

@@ -151,8 +151,8 @@ export interface FailureRecord extends NamedNote {
   readonly outage?: Inquiry['outage'];
   /** Other properties that its run violates. They have records of their own, which a terminal leaves out. */
   readonly alsoViolated?: readonly string[];
-  /** As that of its `Exhibit`. */
-  readonly claims?: 'held' | 'violated' | undefined;
+  /** If a built-in property has failed: what the claims of the user make of the whole run. */
+  readonly claims?: 'held' | 'violated' | 'unknown' | undefined;
   /** The case of the story that has failed. */
   readonly label?: LocalText | undefined;
   /** Under which faults it fails. */

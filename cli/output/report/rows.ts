@@ -82,8 +82,10 @@ function whyTexts(failure: FailureRecord, hasTimeline: boolean, context: Context
     return statements.map(({ text, holds }) =>
       holds ? detail('heldSteps')(withWholeValues(text)) : withWholeValues(text),
     );
+  // The violation of a claim has the values that it has read. That of a built-in property is the headline.
+  const isOfClaim = inquiry?.damage === null;
   return causesOf(explanation, inquiry, context)
-    .filter(({ role }) => role === 'step' || role === 'bug' || role === 'loop')
+    .filter(({ role }) => role !== 'note' && role !== 'harm' && (role !== 'violation' || isOfClaim))
     .slice(-LAST_EVENTS)
     .map(({ atUs, text }) => context.text(recordMessage('record.at', { at: unbroken(moment(atUs)), text })));
 }

@@ -215,10 +215,6 @@ export function plainDetails(failure: FailureRecord, context: Context): readonly
   return lines.length === 0 || Object.values(commands).some(Boolean) ? lines : [...lines, ''];
 }
 
-export const whyLines = (..._: Parameters<typeof failureLines>): readonly string[] => [];
-export const endLines = (failure: FailureRecord, layout: Layout, context: Context): readonly string[] =>
-  belowHeadlines({ shown: '' }, failure, layout, context);
-
 /** @returns The rows that follow the argument, for a page that draws the rest itself. */
 export const factBlocks = (failure: FailureRecord, context: Context): readonly Block[] => {
   const rest = {

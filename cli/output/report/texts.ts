@@ -83,13 +83,13 @@ export const english = {
     `accepted${p.claim === null ? '' : p.claim === 'held' ? ', and your claim held' : ', although your claim was violated'}: ${p.all.map((one) => `${one.bugs.includes('all') ? 'known bugs' : one.bugs.join(' + ')} in ${runs(one.runs)}`).join(', ')}`,
   'record.claim.held': () => 'Your claim held to the end of this run, but a built-in property is violated.',
   'record.claim.violated': () =>
-    'Your claim is violated, with the requests that the search has added. So is a built-in property.',
+    'Your claim is violated when this story, with its added steps, runs to the end. So is a built-in property.',
   'record.claim.unknown': () =>
     'Your claim could not be checked to the end of this run, in which a built-in property is violated.',
   'record.fix': (p: { release: string | null; bugs: number }) =>
     p.release === null
       ? `No release up to ZooKeeper ${LAST_CHECKED} fixes ${p.bugs === 1 ? 'this bug' : 'all of these bugs'}.`
-      : `Upgrade to a release that fixes ${theBugs(p.bugs)}: ZooKeeper ${p.release} or later.`,
+      : `Upgrade: ${theBugs(p.bugs)} ${p.bugs === 1 ? 'is' : 'are'} fixed in ZooKeeper ${p.release}.`,
   'record.accept': () => 'accept',
   'record.toAccept': (p: { option: string; bugs: number }) =>
     `To pass despite ${theBugs(p.bugs)}, use ${p.option}`,
@@ -126,7 +126,7 @@ export const english = {
   }) =>
     `A quorum was ${p.needed} of ${count(p.voters.length, 'voter')} (${p.voters.join(', ')})${p.changes.length === 0 ? '' : ` after ${p.changes.join(', ')}`}${p.others.length === 0 ? '' : `; running without a vote: ${p.others.join(', ')}`}${p.down.length === 0 ? '' : `; down, paused or starting at ${p.at}: ${p.down.join(', ')}`}`,
   'record.weights': (p: { groups: readonly string[] }) =>
-    `A quorum was more than half of the weight${p.groups.length > 1 ? ' in most of these groups' : ''}: ${p.groups.join(' | ')}`,
+    `A quorum needed ${p.groups.length > 1 ? 'a majority of these groups, and in each of those ' : ''}more than half of the weight: ${p.groups.join(' | ')}`,
   'record.expired': (p: { at: string; timeout: string }) =>
     `A session expires at ${p.at}, with a negotiated timeout of ${p.timeout}`,
   'record.otherRun': (p: { bug: string }) => `Behind another failure: ${p.bug}`,
@@ -172,8 +172,6 @@ export const english = {
   'record.repair': (p: { text: string }) => `Repair: ${p.text}`,
   'record.try': () => 'try',
   'record.findHarm': () => 'find harm',
-  'record.alone': (p: { harms: readonly HarmName[] }) =>
-    `With all other bugs fixed, this harm remains: ${p.harms.map(harmWords).join(', ')}.`,
   'record.withPrice': (p: { text: string; price: readonly string[] }) =>
     `${p.text}.${p.price.map((one, at) => ` ${at === 0 ? 'Price: ' : ''}${one}.`).join('')}`,
   'record.inRounds': (p: { isLeaderLast: boolean }) =>

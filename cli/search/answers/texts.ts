@@ -103,6 +103,9 @@ function stateText({ leaders, lost, hasDifferentData, absent }: Aftermath): stri
   ].join('; ');
 }
 
+const healedText = ({ absent, settledUs }: Aftermath): string =>
+  `${absent.length > 0 ? 'partly' : 'in this story, yes'}${settledUs === null ? '' : ', once all servers run and reach each other'}`;
+
 export const english = {
   'answers.replaying': () => 'replaying the story with other times; Ctrl-C keeps what is printed',
   'answers.searching': (p: { done: number; runs: number }) =>
@@ -127,7 +130,7 @@ export const english = {
   'answers.healing': ({ after, isSplit, needsLaterSteps, isExact }: About<'healing'>) =>
     after === null
       ? 'unknown: the run has too many events'
-      : `${needsLaterSteps ? 'only through your later steps' : after.heals ? (after.absent.length > 0 ? 'partly' : 'in this story, yes') : 'no'}: ${isExact && after.settledUs !== null ? `after "settle" of all servers at ${duration(after.settledUs)}, ` : ''}at ${duration(after.atUs)}, ${stateText(after)}${isSplit && after.heals ? '. If both leaders take writes, some can be lost, and the data can stay different' : ''}`,
+      : `${needsLaterSteps ? 'only through your later steps' : after.heals ? healedText(after) : 'no'}: ${isExact && after.settledUs !== null ? `after "settle" of all servers at ${duration(after.settledUs)}, ` : ''}at ${duration(after.atUs)}, ${stateText(after)}${isSplit && after.heals ? '. If both leaders take writes, some can be lost, and the data can stay different' : ''}`,
   'answers.procedure': (p: About<'procedure'>) => {
     const { isNone, foundWithout, search } = p;
     if (isNone) return 'no procedure: the file has none';

@@ -27,8 +27,10 @@ export const invariantInEnglish = {
     `${p.place}: "${p.name}" is in an endless loop that never waits (seed ${p.seed}); the process of this test is ended after 5 s`,
   'invariant.notViolation': () => 'expected a violation, but the test itself is wrong:',
   'invariant.cutShort': (p: { runs: number }) => `${count(p.runs, 'run')} stopped early: too many events`,
-  'invariant.held': (p: Expected) =>
-    `expected ${violation(p)}, but the invariant held in ${count(p.runs, 'run')}`,
+  'invariant.notFound': (p: Expected) =>
+    `expected ${violation(p)}, but found none in ${count(p.runs, 'run')}`,
+  'invariant.onlyBuiltIn': (p: Expected & { isDrawn: boolean }) =>
+    `expected ${violation(p)}, but found only other failures in ${count(p.runs, 'run')}. ${p.isDrawn ? 'Raise `runs`, or inject a bug that can cause it' : 'Add the faults that the bug needs to the story, or generate stories with `anyStory`'}. The first other failure was:`,
   'invariant.otherFailure': (p: Expected & { value: string }) =>
     `expected ${violation(p)}, but found only other failures in ${count(p.runs, 'run')}. To expect the first, write \`violated: ${p.value}\`. It was:`,
   'invariant.tooEarly': () =>

@@ -40,12 +40,13 @@ export const chinese: Translation<typeof english> = {
   'record.accepted': (p) =>
     `已接受${p.claim === null ? '' : p.claim === 'held' ? '，你的声明仍然成立' : '，但你的声明被违反了'}：${p.all.map((one) => `${one.bugs.includes('all') ? '已知缺陷' : one.bugs.join(' + ')}（${grouped(one.runs)} 次运行）`).join('、')}`,
   'record.claim.held': () => '你的声明直到这次运行结束都成立，但一条内置性质被违反了。',
-  'record.claim.violated': () => '加上搜索添加的请求后，你的声明被违反了；一条内置性质也被违反了。',
+  'record.claim.violated': () =>
+    '这个故事（连同添加的步骤）运行到结束时，你的声明被违反；一条内置性质也被违反了。',
   'record.claim.unknown': () => '这次运行违反了一条内置性质，你的声明未能检查到运行结束。',
   'record.fix': (p) =>
     p.release === null
       ? `截至 ZooKeeper ${LAST_CHECKED}，没有版本${p.bugs === 1 ? '修复该缺陷' : '修复全部这些缺陷'}。`
-      : `升级到已修复的版本：ZooKeeper ${p.release} 或更高版本。`,
+      : `请升级：ZooKeeper ${p.release} 已修复${p.bugs === 1 ? '该' : '这些'}缺陷。`,
   'record.accept': () => '接受',
   'record.toAccept': (p) => `要容忍${p.bugs === 1 ? '该' : '这些'}缺陷而通过检查，请使用 ${p.option}`,
   'record.toAcceptOwn': (p) =>
@@ -66,7 +67,7 @@ export const chinese: Translation<typeof english> = {
   'record.quorum': (p) =>
     `当时的法定人数是 ${p.voters.length} 个投票者（${p.voters.join('、')}）中的 ${p.needed} 个${p.changes.length === 0 ? '' : `，此前的成员变更：${p.changes.join('、')}`}${p.others.length === 0 ? '' : `；在运行但没有投票权：${p.others.join('、')}`}${p.down.length === 0 ? '' : `；${p.at} 时已停止、已暂停或仍在启动：${p.down.join('、')}`}`,
   'record.weights': (p) =>
-    `当时的法定人数需要${p.groups.length > 1 ? '在多数分组中都' : ''}超过一半的权重：${p.groups.join(' | ')}`,
+    `当时的法定人数需要${p.groups.length > 1 ? '过半数的分组，且在这些分组中各占' : ''}一半以上的权重：${p.groups.join(' | ')}`,
   'record.expired': (p) => `一个会话在 ${p.at} 过期，协商的超时是 ${p.timeout}`,
   'record.otherRun': (p) => `另一个失败的原因：${p.bug}`,
   'record.expectationRuns': (p) =>
@@ -105,7 +106,6 @@ export const chinese: Translation<typeof english> = {
   'record.repair': (p) => `修复：${p.text}`,
   'record.try': () => '尝试',
   'record.findHarm': () => '寻找危害',
-  'record.alone': (p) => `修复其他所有缺陷之后，仍有这一危害：${p.harms.map(harmWords).join('、')}。`,
   'record.withPrice': (p) =>
     `${p.text}。${p.price.map((one, at) => `${at === 0 ? '代价：' : ''}${one}。`).join('')}`,
   'record.inRounds': (p) =>

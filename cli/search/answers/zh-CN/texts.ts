@@ -84,6 +84,9 @@ function stateText({ leaders, lost, hasDifferentData, absent }: Aftermath): stri
 const priceText = ({ instead, value }: About<'precaution'>['tried'][number]): string =>
   `${instead.length === 0 ? '' : `。上述故障会转而造成另一种危害：${instead.join('、')}`}${value.startsWith('db.auto') ? '。此时空的服务器没有投票权，集群可能一直没有领导者' : ''}`;
 
+const healedText = ({ absent, settledUs }: Aftermath): string =>
+  `${absent.length > 0 ? '部分会' : '在这个故事中会'}${settledUs === null ? '' : '，前提是所有服务器都在运行且能互通'}`;
+
 export const chinese: Translation<typeof english> = {
   'answers.replaying': () => '正在用其他时间重放故事；按 Ctrl-C 会保留已输出的内容',
   'answers.searching': (p) =>
@@ -108,7 +111,7 @@ export const chinese: Translation<typeof english> = {
   'answers.healing': ({ after, isSplit, needsLaterSteps, isExact }) =>
     after === null
       ? '未知：运行的事件太多'
-      : `${needsLaterSteps ? '要靠你后面的步骤' : after.heals ? (after.absent.length > 0 ? '部分会' : '在这个故事中会') : '不会'}：${isExact && after.settledUs !== null ? `在 ${duration(after.settledUs)} 对所有服务器执行“settle”后，` : ''}${duration(after.atUs)} 时，${stateText(after)}${isSplit && after.heals ? '。如果两个领导者都接受了写入，有些写入可能丢失，数据也可能一直不同' : ''}`,
+      : `${needsLaterSteps ? '要靠你后面的步骤' : after.heals ? healedText(after) : '不会'}：${isExact && after.settledUs !== null ? `在 ${duration(after.settledUs)} 对所有服务器执行“settle”后，` : ''}${duration(after.atUs)} 时，${stateText(after)}${isSplit && after.heals ? '。如果两个领导者都接受了写入，有些写入可能丢失，数据也可能一直不同' : ''}`,
   'answers.procedure': (p) => {
     const { isNone, foundWithout, search } = p;
     if (isNone) return '不是操作流程：文件中没有操作流程';

@@ -19,7 +19,9 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
     `${p.place}：“${p.name}” 陷入从不等待的死循环（种子 ${p.seed}）；5 秒后终止该测试的进程`,
   'invariant.notViolation': () => '应当被违反，但测试本身有误：',
   'invariant.cutShort': (p) => `${p.runs} 次运行提前结束：事件过多`,
-  'invariant.held': (p) => `${expectation(p.expected)}，但在 ${p.runs} 次运行中都成立`,
+  'invariant.notFound': (p) => `${expectation(p.expected)}，但在 ${p.runs} 次运行中没有发现`,
+  'invariant.onlyBuiltIn': (p) =>
+    `${expectation(p.expected)}，但在 ${p.runs} 次运行中只发现了别的失败。${p.isDrawn ? '请增加 `runs`，或注入一个能造成它的缺陷' : '请在故事中加入该缺陷需要的故障，或用 `anyStory` 生成故事'}。第一个别的失败是：`,
   'invariant.otherFailure': (p) =>
     `${expectation(p.expected)}，但在 ${p.runs} 次运行中只发现了别的失败。如果第一个就是预期的失败，请写 \`violated: ${p.value}\`。它是：`,
   'invariant.tooEarly': () => '应当被违反，但不变式在任何服务器提供服务之前就不成立，这不能说明搜索有效：',

@@ -6,6 +6,7 @@ import { moment } from '../../../scenarios/text/format.ts';
 import type { Language } from '../../../scenarios/text/language.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import type { Context } from '../../terminal/context.ts';
+import { guaranteeFields } from './guarantees.ts';
 import { reportEntry } from './inquiry.ts';
 import { knownBugEntries } from './knownBugs.ts';
 import { linkOf } from './problems.ts';
@@ -51,6 +52,7 @@ function checkedEntry(checked: Checked, context: Context) {
         : [],
     ),
     judged: checked.kind === 'judged' ? judgedRunsOf(checked.account) : [],
+    ...(checked.kind === 'judged' && guaranteeFields(checked.tables, context)),
     acceptedBugs: acceptedIn(account),
     knownBugs: knownBugEntries(account),
     warnings: warnings.map((one) => noteEntry(checked, one)),

@@ -3,6 +3,9 @@ import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { groupBy } from '../../../sim/data/groupBy.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
+import type { GuaranteeTable } from '../../../search/guarantees/table.ts';
+import { cellsOf, columnTexts, noteTexts, subjectTexts, triedText } from './guarantees.ts';
+import { tableMessage } from './guaranteeTexts.ts';
 import { summaryOf } from './json.ts';
 import { knownBugNotes, knownBugRows } from './knownBugs.ts';
 import { errorsOf, linkOf, placedText, repeatOf } from './problems.ts';
@@ -25,6 +28,9 @@ export function markdownReport({ command, checked, summary, notes = [] }: Report
     '',
     `${mark} ${text}`,
     ...fixesLines(checked, text),
+    ...checked
+      .flatMap((one) => (one.kind === 'judged' && one.tables) || [])
+      .flatMap((table) => guaranteeTable(table, context)),
     ...(items.length === 0 ? [] : ['', ...items]),
     ...checked.flatMap((one) => knownBugTable(one, checked.length > 1, context)),
     ...notes.flatMap((line) => ['', line]),
@@ -44,12 +50,32 @@ function fixesLines(checked: readonly Checked[], summary: string): readonly stri
   });
 }
 
+const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+const cellOf = (text: string): string => (text === '' ? '' : code(text).replaceAll('|', '\\|'));
+
+function guaranteeTable(table: GuaranteeTable, context: Context): readonly string[] {
+  const heading = [...columnTexts(context), context.text(tableMessage('table.next'))];
+  const rows = cellsOf(table, context).map(({ mark, label, faults, cause, remedy, command }) => [
+    `${mark || '↳'} ${label}`,
+    cellOf(faults),
+    cellOf(cause),
+    [remedy ?? [], command ?? []].flat().map(cellOf).join('<br>'),
+  ]);
+  return [
+    ...[subjectTexts(table, context).join(' · '), triedText(table, context)].flatMap((text) => [
+      '',
+      code(text),
+    ]),
+    '',
+    ...[heading, heading.map(() => '---'), ...rows].map(lineOf),
+    ...noteTexts(table, context).flatMap((text) => ['', code(text)]),
+  ];
+}
+
 function knownBugTable(checked: Checked, isNamed: boolean, context: Context): readonly string[] {
-  const account = checked.kind === 'judged' ? checked.account : [];
+  const account = checked.kind === 'judged' && checked.tables === undefined ? checked.account : [];
   const [heading, ...rows] = knownBugRows(account, context);
   if (heading === undefined) return [];
-  const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  const cellOf = (text: string): string => (text === '' ? '' : code(text).replaceAll('|', '\\|'));
   return [
     ...(isNamed ? ['', code(checked.shown)] : []),
     '',

@@ -43,6 +43,7 @@ import { type CliMessage, tell } from '../../terminal/language/message.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import type { Block } from '../../terminal/table.ts';
 import { recordMessage } from './texts.ts';
+import type { GuaranteeTable } from '../../../search/guarantees/table.ts';
 import type { HarmAnswer } from '../../../search/answers/answers.ts';
 
 export type { About, Subject } from '../../terminal/about.ts';
@@ -137,6 +138,8 @@ export interface Replays {
 }
 
 export interface FailureRecord extends NamedNote {
+  /** The table of guarantees names its cause, so a terminal prints no report of it. */
+  readonly isInTable?: boolean;
   readonly answers?: Answers;
   readonly replays?: Replays;
   /** What the diagnosis of its story advises. `repairs`: for servers that are already in trouble. */
@@ -198,6 +201,8 @@ export interface Judged extends About {
   readonly failures: readonly FailureRecord[];
   readonly missed: readonly NamedNote[];
   readonly warnings: readonly Note[];
+  /** Of a search of a story or a `zoo.cfg`. Merged results have one for each such search. */
+  readonly tables?: readonly GuaranteeTable[];
   /** What was done, in one line. */
   readonly summary: string;
   /** What was simulated, if that has zablab's fixes: "ZooKeeper 3.10.0 with zablab's fixes". */

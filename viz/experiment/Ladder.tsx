@@ -46,7 +46,7 @@ interface Absent {
 }
 
 /** Of more candidates, those are shown that stay in longest. */
-const COLUMNS_MAX = 7;
+const COLUMNS_MAX = 9;
 
 interface Election {
   readonly ladder: ElectionLadder;

@@ -1,6 +1,7 @@
 /** Marks the links that students have handed in, for homework and for exercises. Each row of their list gets a line. */
+import { differenceCount } from '../../../scenarios/run/differenceCount.ts';
 import { conditionsMet } from '../../../scenarios/run/markExercise.ts';
-import { changeCount, type Exercise, exerciseNamed } from '../../../scenarios/story/exercises.ts';
+import { type Exercise, exerciseNamed } from '../../../scenarios/story/exercises.ts';
 import { answerTo, caseOf, studentKey, TAUGHT } from '../../../scenarios/story/homework.ts';
 import { ageOf, changesIn } from '../../../scenarios/story/link/changesIn.ts';
 import { homeworkIn } from '../../../scenarios/story/link/handIn.ts';
@@ -127,11 +128,9 @@ function exerciseMark(entry: Entry, exercise: Exercise, owner: Entry, context: C
   if (params.get('story') !== story || params.has('file') || params.has('run'))
     return ['wrong', checkMessage('check.otherStory', { title })];
   const changes = changesIn(params);
-  if (changeCount(changes) > changesMax)
-    return [
-      'wrong',
-      checkMessage('check.tooManyChanges', { title, changes: changeCount(changes), changesMax }),
-    ];
+  const count = differenceCount(exercise.name, changes, ageOf(params));
+  if (count > changesMax)
+    return ['wrong', checkMessage('check.tooManyChanges', { title, changes: count, changesMax })];
   try {
     const met = conditionsMet(exercise.name, changes, ageOf(params));
     const unmet = conditions.flatMap(({ text }, index) => (met[index] ? [] : text));

@@ -22,6 +22,8 @@ export function Numbers({ lab }: { readonly lab: Lab }): JSX.Element {
   const winner = found?.isOver === true ? found.ladder.best : null;
   const deciding =
     winner === null ? null : found?.ladder.rungs.find(({ standing }) => standing === 'decides')?.name;
+  // The table itself says who does not start.
+  const absent = found?.absent.filter(({ why }) => why !== 'notStarted') ?? [];
   const facts = [
     ...(layers.has('rounds') ? (['round'] as const) : []),
     ...(layers.has('epochs') || !lab.isFigure.value ? (['epoch'] as const) : []),
@@ -83,16 +85,19 @@ export function Numbers({ lab }: { readonly lab: Lab }): JSX.Element {
         <b>
           <Terms lab={lab} text={lab.words.value.oneAfterTheOther([verdict])} />
         </b>{' '}
-        <Terms lab={lab} text={found === null ? '' : ladderText(lab, { ...found, absent: [] })} />
+        <Terms lab={lab} text={found === null ? '' : ladderText(lab, { ...found, absent })} />
       </p>
     </div>
   );
 }
 
-/** The last ones of its epoch. */
-function entriesOf({ zxid }: Member): readonly number[] {
-  const length = Math.min(ENTRIES_MAX, counterOf(zxid));
-  return Array.from({ length }, (_, at) => zxid - length + 1 + at);
+/** The last ones of its history. */
+function entriesOf({ history }: Member): readonly number[] {
+  const entries = history.flatMap(({ from, to }) => {
+    const length = Math.min(ENTRIES_MAX, to - from + 1);
+    return Array.from({ length }, (_, at) => to - length + 1 + at);
+  });
+  return entries.slice(-ENTRIES_MAX);
 }
 
 function Stepper({

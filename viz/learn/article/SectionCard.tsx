@@ -6,6 +6,7 @@ import type { Lab } from '../../state/lab.ts';
 import { startFuzzer } from '../../state/panelRequests.ts';
 import { isPlain } from '../../state/requests.ts';
 import { addressOf, articles, cellsOf, paragraphsOf } from './article.ts';
+import { Reply } from './Reply.tsx';
 import { type Section, sources } from './sections.ts';
 
 const AT_END = `&at=${Number.MAX_SAFE_INTEGER}`;
@@ -78,7 +79,7 @@ function Question({ lab, section }: Props): JSX.Element {
   return (
     <div aria-live="polite">
       <p class="posed">{section.question}</p>
-      {isAnswered.value ? <p class="reply">{section.answer}</p> : null}
+      {isAnswered.value ? <Reply lab={lab} section={section} /> : null}
     </div>
   );
 }

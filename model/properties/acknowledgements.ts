@@ -4,8 +4,11 @@ import { listsOf } from '../../sim/disk/entries.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ReleaseRules } from '../release.ts';
-import { asServer, lastLoggedZxid, type ZabProcess } from '../server/server.ts';
-import type { Zxid } from '../zxid.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
+import { isAnyInjected } from '../bugs/variants.ts';
+import { isEarlier } from '../releaseOrder.ts';
+import { makeZxid, type Zxid } from '../zxid.ts';
+import { lastLoggedZxid } from './reference/standing.ts';
 import { treeOf } from './sequences.ts';
 import { stepsOf } from '../protocol/synchronization/newLeader.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
@@ -42,6 +45,8 @@ interface Owed {
   readonly leader: number;
   readonly zxid: Zxid;
   readonly row: number;
+  /** The epoch of the leader, if the learner has not stored it yet; otherwise −1. */
+  readonly newEpoch: number;
 }
 
 /**
@@ -54,16 +59,19 @@ export const historyBeforeNewLeader = {
   name: 'history is synced before the ACK of NEWLEADER',
   mood: 'always',
   sentence:
-    "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk.",
+    "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk. It stores the history before the epoch.",
   protects: 'synced',
   harm: 'lost',
   damage: (p) =>
-    `Server {server} accepts leader {leader} before ${p.has('zxid') ? '{entry}' : 'epoch {epoch}'} is on its disk`,
+    p.why === 'epochFirst'
+      ? 'Server {server} stores the currentEpoch {epoch} while its disk ends at {synced:zxid}, without {entry} of leader {leader}'
+      : `Server {server} accepts leader {leader} before ${p.has('zxid') ? '{entry}' : 'epoch {epoch}'} is on its disk`,
   check: check<Ghost>({
-    watches: ['syncDecided', 'newLeaderAckSent'],
+    watches: ['syncDecided', 'newLeaderAckSent', 'input write'],
     init: () => ({ owed: [] }),
     copy: ({ owed }) => ({ owed: owed.slice() }),
-    observe(ghost, { process, row, data }, states) {
+    observe(ghost, { kind, process, row, data }, states) {
+      if (kind === 'input write') return epochFirst(ghost.owed[process], process, row, states);
       const observation = data as Extract<
         ZabObservation,
         { readonly kind: 'syncDecided' | 'newLeaderAckSent' }
@@ -118,7 +126,50 @@ function noteOwed(
   row: number,
   states: ProcessStates<ZabProcess>,
 ): void {
-  setFor(ghost.owed, learner, { leader, zxid: treeOf(leader, states)?.history.last()?.zxid ?? 0, row });
+  const zxid = treeOf(leader, states)?.history.last()?.zxid ?? 0;
+  const epoch = asServer(states.stateOf(leader))?.acceptedEpoch ?? -1;
+  setFor(ghost.owed, learner, {
+    leader,
+    zxid,
+    row,
+    newEpoch: storedEpoch(states.diskOf(learner)) < epoch ? epoch : -1,
+  });
+}
+
+const storedEpoch = ({ contents }: Disk<unknown>): number => Number(contents.cells['currentEpoch'] ?? 0);
+
+/**
+ * A vote with an epoch claims the history with which that epoch began. Older releases store the epoch first (ZOOKEEPER-4643, 4785), and the
+ * run of an injected bug goes on to its harm.
+ */
+function epochFirst(
+  owed: Owed | undefined,
+  id: number,
+  row: number,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const server = asServer(states.stateOf(id));
+  if (server?.role.kind !== 'following' || owed?.leader !== server.role.leader) return null;
+  const { stage } = server.role;
+  const disk = states.diskOf(id);
+  if (stage.kind !== 'synchronizing' || stage.epoch !== owed.newEpoch || storedEpoch(disk) !== stage.epoch)
+    return null;
+  const synced = lastKept(disk, server.release, owed.zxid);
+  if (synced >= Math.min(owed.zxid, makeZxid(stage.epoch, 0))) return null;
+  if (isAnyInjected(server.config) || isEarlier(server.release.name, '3.9.3')) return null;
+  const history = treeOf(owed.leader, states)?.history;
+  const first =
+    history?.toArray(history.start).find(({ zxid }) => zxid > synced)?.zxid ?? Number.POSITIVE_INFINITY;
+  if (first > owed.zxid || first >= makeZxid(stage.epoch, 0)) return null;
+  const values = {
+    server: id,
+    leader: owed.leader,
+    epoch: stage.epoch,
+    zxid: first,
+    synced,
+    what: 'epochFirst',
+  };
+  return { rows: [owed.row, row], values };
 }
 
 function lacking(

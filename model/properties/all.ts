@@ -3,6 +3,7 @@ import type { Property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { acknowledgedIsSynced, historyBeforeNewLeader, historyBeforeServing } from './acknowledgements.ts';
 import { agreement } from './agreement.ts';
+import { appliedIsCommitted } from './appliedIsCommitted.ts';
 import { eventsAsPredicted, repliesAsPredicted, writesInClientOrder } from './asPredicted.ts';
 import { noBadState } from './badStates.ts';
 import { noOlderState } from './clientOrder.ts';
@@ -65,6 +66,7 @@ const records = [
   localPrimaryOrder,
   globalPrimaryOrder,
   primaryIntegrity,
+  appliedIsCommitted,
   // Recovery
   nothingAnsweredIsLost,
   leaderCompleteness,

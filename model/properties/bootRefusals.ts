@@ -1,6 +1,6 @@
 /** A server that does not start owes nothing. So its disk must show the reason, and something must have caused that. */
 import type { DiskContents } from '../../sim/index.ts';
-import { isMember } from '../configuration/membership.ts';
+import { isMember } from './reference/standing.ts';
 import { configFilesOn } from '../protocol/membership/files.ts';
 import { EMPTY_LOG } from '../protocol/processors/logFile.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';

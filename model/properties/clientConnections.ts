@@ -17,7 +17,7 @@ import type { ZabObservation } from '../server/observation.ts';
 import { queueOf } from '../server/pipeline.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { clientsOf, connectionsFrom } from '../server/sessions/clientList.ts';
-import { isServing } from '../server/serving.ts';
+import { isServing } from './reference/standing.ts';
 import { serviceRulesOf } from '../znodes/requests/serviceRules.ts';
 import type { Request } from '../znodes/requests/request.ts';
 import { type ByProcess, setFor } from './byProcess.ts';

@@ -6,7 +6,8 @@
 import { type DiskFault, HELD, type Knowledge, type ProcessId, type ProcessStates } from '../../sim/index.ts';
 import { isSetBack } from '../../sim/faults/fault.ts';
 import { keepsFiles } from '../protocol/membership/files.ts';
-import { hasSameMembers, type Membership } from '../configuration/membership.ts';
+import type { Membership } from '../configuration/membership.ts';
+import { hasSameMembers } from './reference/standing.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';

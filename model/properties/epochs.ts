@@ -43,13 +43,25 @@ export const epochsNeverDecrease = {
       : `Server {server} ${p.why === 'unstored' ? 'relies on epoch {before}, but has stored' : 'goes back from epoch {before} to'} {after}`,
   guards: promiseGuards,
   check: check<Ghost>({
-    watches: ['diskLoaded', 'ackEpochSent', 'newLeaderAckSent', 'epochEstablished', 'diskFault'],
+    watches: [
+      'diskLoaded',
+      'ackEpochSent',
+      'newLeaderAckSent',
+      'epochEstablished',
+      'diskFault',
+      'input write',
+    ],
     init: () => ({ epochs: [] }),
     copy: ({ epochs }) => ({ epochs }),
     observe(ghost, { kind, process, row, data }, states) {
       if (kind === 'diskFault') {
         if (isSetBack(data as DiskFault)) setEpochs(ghost, process, undefined);
         return null;
+      }
+      if (kind === 'input write') {
+        const { acceptedEpoch, currentEpoch } = states.diskOf(process).contents.cells;
+        const [accepted, current] = [epochOfCell(acceptedEpoch), epochOfCell(currentEpoch)];
+        return fall(ghost, process, row, accepted && Math.max(0, accepted), current && Math.max(0, current));
       }
       const observation = data as ZabObservation;
       switch (observation.kind) {

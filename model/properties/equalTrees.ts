@@ -1,8 +1,11 @@
-import { HELD, SharedLog } from '../../sim/index.ts';
+import { type Finding, HELD, SharedLog } from '../../sim/index.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { countUpTo, forgetUpTo, isForgotten } from './chain.ts';
+import { type Tree, znodesOf } from '../server/database/tree.ts';
+import { hexOf } from '../znodes/tree/hashWords.ts';
+import { treeOf } from './sequences.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 /** What the first server to apply a transaction came to, with the row that says so. */
@@ -37,11 +40,12 @@ export const equalTrees = {
   damage: 'Servers {server} and {other} hold different trees after the same transactions, up to {zxid}',
   about: ['trees'],
   check: check<Ghost>({
-    watches: ['treeChanged'],
+    watches: ['treeChanged', 'learnerReady', 'leaderEstablished'],
     init: () => ({ trees: SharedLog.empty(), highest: [] }),
     copy: ({ trees, highest }) => ({ trees, highest: highest.slice() }),
     forget: ({ trees }, zxid) => forgetUpTo(trees, zxid, zxidOfTree),
-    observe(ghost, { data, process, row }) {
+    observe(ghost, { kind, data, process, row }, states) {
+      if (kind !== 'treeChanged') return judgeLoaded(ghost, process, row, treeOf(process, states));
       const { zxid, hash } = data as Changed;
       const { trees, highest } = ghost;
       if (zxid < (highest[process] ?? 0)) return null;
@@ -60,5 +64,20 @@ export const equalTrees = {
     },
   }),
 } as const satisfies PropertyRecord;
+
+/** A tree from a disk or from a leader is compared as its server begins to serve, and not only at the next transaction. */
+function judgeLoaded(
+  { trees, highest }: Ghost,
+  server: number,
+  row: number,
+  tree: Tree | null,
+): Finding | null {
+  const last = tree?.history.last();
+  if (tree === null || last?.txn.type !== 'service' || last.zxid < (highest[server] ?? 0)) return null;
+  const { zxid } = last;
+  const first = trees.at(countUpTo(trees, zxid - 1, zxidOfTree));
+  if (first?.zxid !== zxid || first.hash === hexOf(znodesOf(tree).hash)) return null;
+  return { rows: [first.row, row], values: { server, other: first.server, zxid } };
+}
 
 const zxidOfTree = ({ zxid }: FirstTree): Zxid => zxid;

@@ -6,7 +6,8 @@
  */
 import { listsOf } from '../../sim/disk/entries.ts';
 import type { Disk, ProcessId, Run, SharedLog } from '../../sim/index.ts';
-import { byZxid, newestSnapshot, type Snapshot, type StoredRecord } from '../server/database/database.ts';
+import { byZxid, type Snapshot, type StoredRecord } from '../server/database/database.ts';
+import { newestSnapshot } from './reference/standing.ts';
 import { firstNeeded, forgetTree } from '../server/database/forget.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import { emptyTree, extended, isSameHash, type Tree } from '../server/database/tree.ts';

@@ -2,7 +2,8 @@
 import type { Finding, ProcessStates, SeenObservation } from '../../sim/index.ts';
 import { requestOf } from '../client/outcomes/replies.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
-import { isInError, isServing } from '../server/serving.ts';
+import { isInError } from '../server/serving.ts';
+import { isServing } from './reference/standing.ts';
 import { isNear } from './nearClients.ts';
 import type { QuietTail } from './quietTail.ts';
 

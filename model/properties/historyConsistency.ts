@@ -1,5 +1,6 @@
 import { type Finding, HELD, type ProcessStates } from '../../sim/index.ts';
-import { firstBeyond, newestSnapshot, type StoredRecord } from '../server/database/database.ts';
+import type { StoredRecord } from '../server/database/database.ts';
+import { firstBeyond, newestSnapshot } from './reference/standing.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';

@@ -1,10 +1,10 @@
 import { type Finding, HELD } from '../../sim/index.ts';
 import type { StateChanged, VoteCompared } from '../server/electionObservation.ts';
-import { hasSameMembers } from '../configuration/membership.ts';
+import { hasSameMembers, isSameVote } from './reference/standing.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { QuorumSystem } from '../configuration/quorum.ts';
 import { asServer, type Server } from '../server/server.ts';
-import { isSameVote, type Vote } from '../server/vote.ts';
+import type { Vote } from '../server/vote.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { check, type PropertyRecord } from './record.ts';
 import { isJointQuorum } from './reference/quorums.ts';

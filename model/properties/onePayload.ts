@@ -6,6 +6,7 @@ import { isStandalone } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { countUpTo, forgetUpTo, isSameRecord } from './chain.ts';
 import { twoPayloads } from './harm.ts';
+import { treeOf } from './sequences.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 interface Entry {
@@ -36,10 +37,14 @@ function forget({ newest }: Ghost, zxid: Zxid): void {
 export const onePayloadAZxid = {
   name: 'one transaction per zxid',
   mood: 'always',
-  sentence: 'No two different transactions are proposed with the same zxid.',
+  sentence:
+    'No two different transactions are proposed with the same zxid, and each zxid is higher than those that its leader has applied.',
   protects: 'zxid',
   harm: 'disagree',
-  damage: twoPayloads,
+  damage: (p) =>
+    p.why === 'low'
+      ? 'Leader {server} proposes the zxid {zxid}, although it has applied {last:zxid}'
+      : twoPayloads,
   check: check<Ghost>({
     watches: ['proposed'],
     init: () => ({ newest: undefined }),
@@ -48,7 +53,12 @@ export const onePayloadAZxid = {
     observe(ghost, { process, row, data }, states) {
       if (isStandalone(states.stateOf(process))) return null;
       const { record } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
-      return judged(ghost, process, { record, row }) ?? HELD;
+      const last = treeOf(process, states)?.history.last()?.zxid ?? 0;
+      const low =
+        record.zxid <= last
+          ? { rows: [row], values: { server: process, zxid: record.zxid, last, what: 'low' } }
+          : HELD;
+      return judged(ghost, process, { record, row }) ?? low;
     },
   }),
 } as const satisfies PropertyRecord;

@@ -1,6 +1,7 @@
 import { HELD } from '../../sim/index.ts';
 import type { VoteCompared } from '../server/electionObservation.ts';
-import { isSameVote, type Vote } from '../server/vote.ts';
+import type { Vote } from '../server/vote.ts';
+import { isSameVote } from './reference/standing.ts';
 import { check, type PropertyRecord } from './record.ts';
 import { voteGuards } from './guards/votes.ts';
 

@@ -54,6 +54,7 @@ const ofConditions: Readonly<Record<string, Protected>> = {
   'no protocol violation: commitWithoutProposal': 'history',
   'no protocol violation: committedLogGap': 'history',
   'no protocol violation: truncToUnknown': 'synchronisation',
+  'history is synced before the ACK of NEWLEADER: epochFirst': 'history',
   'timeouts are kept: granted': 'clients',
   'timeouts are kept: leftOver': 'zookeeper',
   'timeouts are kept: wrongLength': 'zookeeper',

@@ -13,10 +13,10 @@ import { requests } from '../client/outcomes/requests.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { Snapshot } from '../server/database/database.ts';
 import { hasTree } from '../server/database/forget.ts';
-import { readSnapshots } from '../server/database/snapshots.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { ZabVocabulary } from '../server/vocabulary.ts';
 import type { Zxid } from '../zxid.ts';
+import { newestSnapshotOn } from './reference/snapshots.ts';
 import { forgetBefore, snapshotsOn } from './forgetting.ts';
 
 export const TRANSACTIONS_KEPT = 30_000;
@@ -119,7 +119,8 @@ export class RecentPast<Expectation> {
     const { contents } = world.diskOf(id);
     const snapshots = listsOf(contents.files).values as readonly Snapshot[];
     const isWhole = contents.log.start === 0 && snapshots.every(hasTree);
-    if (isWhole || readSnapshots(contents).some(hasTree)) return;
+    const newest = newestSnapshotOn(contents);
+    if (isWhole || (newest !== null && hasTree(newest))) return;
     this.overreached ??= id;
     this.unreliableFromUs = Math.min(this.unreliableFromUs, world.nowUs);
   }

@@ -69,6 +69,8 @@ export type Watched =
   | 'messageReleased'
   /** A wait of the story has reached its time limit. */
   | 'gaveUp'
+  /** An operation on the disk has ended. */
+  | `input ${'write' | 'save' | 'truncate' | 'remove'}`
   | 'fault'
   | 'command';
 

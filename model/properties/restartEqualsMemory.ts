@@ -1,5 +1,6 @@
 import { type DiskFault, type Finding, HELD, type ProcessStates } from '../../sim/index.ts';
-import { newestSnapshot, type StoredRecord } from '../server/database/database.ts';
+import type { StoredRecord } from '../server/database/database.ts';
+import { newestSnapshot } from './reference/standing.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
@@ -8,6 +9,7 @@ import { type Chain, commonLength, indexInChain, isForgottenLink, isSameRecord, 
 import { COMMITTING } from './committed.ts';
 import { isNext } from './contiguity.ts';
 import { type Course, course } from './course.ts';
+import { hidesRecords, shortfallOf } from './loadable.ts';
 import { unlikeDisk } from './memoryAndDisk.ts';
 import { wasBefore } from './proposals.ts';
 import { treeOf } from './sequences.ts';
@@ -50,7 +52,7 @@ export const restartEqualsMemory = {
   harm: 'lost',
   damage: (p) =>
     p.has('acked')
-      ? 'Server {server} restarts at {found:zxid}, although it has acknowledged {acked:zxid}'
+      ? `Server {server} ${p.has('lacks') ? 'would restart without {lacks:zxid}: its disk has a whole history only up to' : 'restarts at'} {found:zxid}, although it has acknowledged {acked:zxid}`
       : `From its disk, server {server} would load {entry} ${place(p, 'after')}, ${p.why === 'misplaced' ? `but it belongs ${place(p, 'expected')}` : 'where it does not belong'}`,
   consequence: 'A server loses a write that it has acknowledged',
   check: check<Ghost, Course>({
@@ -66,6 +68,9 @@ export const restartEqualsMemory = {
       'databaseReplaced',
       'diskLoaded',
       'diskFault',
+      'input save',
+      'input truncate',
+      'input remove',
     ],
     init: () => ({ disks: [] }),
     copy: ({ disks }) => ({ disks: disks.slice() }),
@@ -75,7 +80,12 @@ export const restartEqualsMemory = {
       switch (kind) {
         case 'ackSent':
           noteAck(ghost, process, row, seen.data as Extract<ZabObservation, { readonly kind: 'ackSent' }>);
-          return null;
+          return isAckHidden(diskOf(ghost, process)) ? lookAtFiles(ghost, process, row, states) : null;
+        // Only these take something from a disk, or hide a part of its log.
+        case 'input save':
+        case 'input truncate':
+        case 'input remove':
+          return lookAtFiles(ghost, process, row, states);
         case 'logSynced':
         case 'newLeaderAckSent':
           return unlikeDisk(seen, states) ?? lookAtLog(ghost, known, process, row, states);
@@ -157,6 +167,20 @@ function noteCut(ghost: Ghost, server: number, { kind, zxid }: Cut, states: Proc
   });
 }
 
+const isAckHidden = ({ snapshot, last }: OnDisk): boolean =>
+  snapshot > 0 && hidesRecords(snapshot, last?.zxid ?? 0);
+
+function lookAtFiles(
+  ghost: Ghost,
+  server: number,
+  row: number,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const { acked, ackedRow } = diskOf(ghost, server);
+  const shortfall = acked === 0 ? null : shortfallOf(server, acked, states);
+  return shortfall && { rows: [ackedRow, row], values: { server, acked, ...shortfall, what: 'unloadable' } };
+}
+
 function lookAtLog(
   ghost: Ghost,
   known: Readonly<Course>,
@@ -227,7 +251,7 @@ function lookAtRestart(
   const { snapshot, last } = snapshotOf(server, states);
   setFor(ghost.disks, server, { checked, snapshot, last, acked, ackedRow });
   const found = history.last()?.zxid ?? 0;
-  if (found < acked) return { rows: [ackedRow, row], values: { server, acked, found } };
+  if (found < acked) return { rows: [ackedRow, row], values: { server, acked, found, what: 'unloadable' } };
   if (known === undefined) return null; // What was there before the run is the story's affair.
   const { committed } = course.committed;
   const first = Math.max(commonLength(tree, committed), keptFrom(tree, committed));

@@ -6,7 +6,7 @@
  */
 import { HELD, type ProcessId, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
 import type { Handle } from '../client/session.ts';
-import { isServing } from '../server/serving.ts';
+import { isServing } from './reference/standing.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { type ByProcess, setFor } from './byProcess.ts';

@@ -1,7 +1,7 @@
 /** A server may refuse or disconnect a client now and then. While nothing is wrong, it must not do so each time. */
 import type { Finding, ProcessStates, SeenObservation } from '../../sim/index.ts';
 import type { ClientCommand } from '../client/command.ts';
-import { servesClients } from '../server/serving.ts';
+import { servesClients } from './reference/standing.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { isNear } from './nearClients.ts';
 import { establishedLeader, type QuietTail } from './quietTail.ts';

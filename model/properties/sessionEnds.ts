@@ -1,7 +1,7 @@
 /** How sessions end: by a transaction that the leader proposes, and with all that they own. */
 import { HELD } from '../../sim/index.ts';
 import { znodesOf } from '../server/database/tree.ts';
-import { isServing } from '../server/serving.ts';
+import { isServing } from './reference/standing.ts';
 import { asServer } from '../server/server.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { elapsedMs } from '../server/sessions/serviceState.ts';

@@ -1,7 +1,7 @@
 /** Epochs order only leaders whose quorums meet. Servers with different files, or one that runs standalone, can take writes side by side. */
 import type { ProcessStates, SeenObservation } from '../../sim/index.ts';
 import { asServer, isStandalone, type Server, type ZabProcess } from '../server/server.ts';
-import { isServing } from '../server/serving.ts';
+import { isServing } from './reference/standing.ts';
 import { canChangeMembers, isQuorum } from './reference/quorums.ts';
 
 /**

@@ -11,7 +11,7 @@ import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import { LEFT_OUT } from '../../sim/trace.ts';
 import { Past, recordPast } from '../argument/past.ts';
-import type { Argument } from '../argument/step.ts';
+import type { Argument, Step } from '../argument/step.ts';
 import { numberIn, placeOfAssertion, type Scene, withValuesOfRow } from '../argument/violation/scene.ts';
 import { argumentOfAssertion, argumentOfViolation } from '../argument/violation/violation.ts';
 import type { PathToBreach } from '../explain/traceToBreach.ts';
@@ -41,13 +41,12 @@ export function withViolations(ofHarms: Argument, failure: Failure, replay: Repl
   const isSameDecision =
     isEarlier && first.failure.event === failure.event && isOfOneRule(failure.property, values);
   const all = isEarlier && !isSameDecision ? [first, ...own] : own;
-  const harmed = ofHarms.find(({ fails }) => fails !== null);
-  const decided = Math.max(
-    0,
-    ...(harmed?.rows ?? []).map((row) => rows[row]?.event ?? Number.POSITIVE_INFINITY),
-  );
+  const harmed = ofHarms.filter(({ fails }) => fails !== null);
+  const eventOf = (step: Step): number =>
+    Math.max(0, ...step.rows.map((row) => rows[row]?.event ?? Number.POSITIVE_INFINITY));
+  const decided = Math.min(...harmed.map(eventOf));
   // The false step of a harm says more than a violation that only follows from it.
-  const told = harmed === undefined ? all : all.filter((violation) => isOtherDecision(violation, decided));
+  const told = harmed.length === 0 ? all : all.filter((violation) => isOtherDecision(violation, decided));
   const steps = told.flatMap((violation) => argumentOf(violation, replay));
   return [...steps, ...ofHarms];
 }

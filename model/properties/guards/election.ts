@@ -1,7 +1,8 @@
 /** What a vote does to the election of the server that reads it. Source: `FastLeaderElection.lookForLeader`. */
 import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import type { Election, RecordedVote } from '../../server/server.ts';
-import { isSameVote, type Vote } from '../../server/vote.ts';
+import type { Vote } from '../../server/vote.ts';
+import { isSameVote } from '../reference/standing.ts';
 import { canChangeMembers, isJointQuorum, isQuorum } from '../reference/quorums.ts';
 import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
 import { beats, envelopeIn, hasVote } from './votes.ts';

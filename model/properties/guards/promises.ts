@@ -31,8 +31,16 @@ export const promiseGuards: Guards<number> = {
     if (kind === 'newLeaderAckSent') return null;
     const sent = effectsIn(outbox, 'send')[0]?.payload as PacketOf<'ackEpoch'> | undefined;
     if (epoch === promised && sent?.currentEpoch !== null) return { guard: 'promiseOnce', peer, epoch };
-    const { role, isUntrusted, database, currentEpoch } = server;
+    const { role, isUntrusted, database, currentEpoch, log, snapshots } = server;
     if (!('stage' in role) || role.stage.kind !== 'awaitingSync') return null;
+    const logged = log.last()?.record.zxid ?? 0;
+    // A restart would replay what the log has beyond the newest snapshot. Older releases go on logging after a role has ended.
+    if (
+      !isUntrusted &&
+      server.release.gapsRefused &&
+      logged > Math.max(database.lastProcessedZxid, snapshots.at(-1)?.zxid ?? 0)
+    )
+      return { guard: 'ownHistory', what: 'hidesLog', found: sent?.zxid, expected: logged };
     return (
       misreported('zxid', sent?.zxid, isUntrusted ? -1 : database.lastProcessedZxid) ??
       (epoch === promised ? null : misreported('currentEpoch', sent?.currentEpoch, currentEpoch))

@@ -7,7 +7,7 @@ import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import type { Request, ServiceOperation } from '../../server/message.ts';
 import { answersUntilTick } from '../../server/roles/contacts.ts';
 import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
-import { isWrite } from '../../znodes/requests/request.ts';
+import { isWrite } from '../reference/standing.ts';
 import { refusalIn } from '../reference/abstentions.ts';
 import { isQuorum, pendingAt } from '../reference/quorums.ts';
 import type { Checked, Guards, Of } from './guard.ts';

@@ -48,6 +48,8 @@ export const guardSentences = {
   excuse: 'Server {server} leaves its leader for a reason that does not apply',
   // A guard with several conditions names the one that has failed in the value `what`.
   ownVote: 'Server {server} first votes for {vote} instead of {expected}',
+  hidesLog:
+    'Server {server} reports the zxid {found:zxid} to its leader, although its log goes up to {expected:zxid}',
   oldVotes: 'Server {server} begins round {round} with votes already counted',
   unsent: 'Server {server} does not send its current vote to all voters',
   unanswered: 'Server {server} does not answer a vote of {peer}',

@@ -6,7 +6,7 @@ import { counterOf, epochOf, type Zxid, zxidAsPair } from '../../zxid.ts';
 import { isForgotten } from '../chain.ts';
 import { pendingAt } from '../reference/quorums.ts';
 import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
-import { newestSnapshot } from '../../server/database/database.ts';
+import { newestSnapshot } from '../reference/standing.ts';
 
 /** Remembers since when a learner waits for NEWLEADER. */
 export const synchronizationGuards: Guards<number> = {

@@ -1,10 +1,10 @@
 /** Which vote is the better one, and which votes a server answers. Source: `FastLeaderElection.totalOrderPredicate`, `WorkerReceiver.run`. */
 import { effectsIn } from '../../../sim/replay/lastCall.ts';
 import type { Envelope, Notification } from '../../server/message.ts';
-import { isSameVote, type Vote } from '../../server/vote.ts';
+import type { Vote } from '../../server/vote.ts';
+import { hasSameMembers, isSameVote } from '../reference/standing.ts';
 import { canChangeMembers, pendingAt } from '../reference/quorums.ts';
 import type { Broken, Checked, Guards, Of, ZabCall } from './guard.ts';
-import { hasSameMembers } from '../../configuration/membership.ts';
 
 export const hasVote = ({ config, reconfig }: Checked, id: number): boolean =>
   config.quorum.voters.includes(id) || reconfig.seen.quorum.voters.includes(id);

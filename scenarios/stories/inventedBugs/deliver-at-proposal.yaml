@@ -19,5 +19,5 @@ steps:
   - { at: 0s, kill: 3, for: 1s }
   - { at: 2s, write: { through: 2, path: /x, value: '1' } }
   - { at: 2s, restart: 3 }
-breaks: [total order, prefix consistency, local primary order, contiguity]
+breaks: [total order, prefix consistency, local primary order, applied is committed, contiguity]
 until: 2.5s

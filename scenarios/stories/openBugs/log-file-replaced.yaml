@@ -18,5 +18,5 @@ steps:
   - { at: 1s, write: { through: 3, path: /x, value: '1' } }
   - { at: 1s, slowDisk: [1, 3], latency: 200ms }
   - { at: 1.1s, restart: 2 }
-breaks: [integrity, total order, contiguity]
+breaks: [integrity, total order, applied is committed, contiguity]
 until: 1.5s

@@ -66,6 +66,9 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
     ['restart preserves acknowledged state: unloadable'],
     [snapshot, lastStart, way('synced', 'lacks', 'acked'), earlier],
   ],
+  [['applied is committed'], [way(undefined, 'zxid'), acks]],
+  [['applied is committed: serves'], [way(undefined, 'zxid'), synchronisation]],
+  [['hidesLog'], [way('applied', 'expected'), lastValue('zxid')]],
   [['ack'], [acks, input]],
   [
     ['commit', 'committed is on a quorum of disks'],

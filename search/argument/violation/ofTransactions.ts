@@ -197,7 +197,9 @@ export function acksOf(scene: Scene, leader: ProcessId, zxid: number | undefined
 
 export const acks: Finder = (scene) => {
   const overtaken = scene.values['what'] === 'overtakes' ? 'found' : 'zxid';
-  return acksOf(scene, scene.server, numberIn(scene.values, overtaken));
+  const zxid = numberIn(scene.values, overtaken);
+  const leader = scene.past.all('proposed').findLast(({ data }) => data.record.zxid === zxid)?.node;
+  return leader === undefined ? [] : acksOf(scene, leader, zxid);
 };
 
 /** The way of a proposal to the first follower that has not acknowledged it. */

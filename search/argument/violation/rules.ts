@@ -61,6 +61,8 @@ export const rulesInEnglish = {
     'A learner must have the epoch and the history of its leader on disk before it acknowledges NEWLEADER',
   'history is applied before serving': "A follower must apply its leader's history before it serves",
   'history consistency': 'The log and the data of a server must follow the history of its leader',
+  'history is synced before the ACK of NEWLEADER: epochFirst':
+    'A learner must store the history of its leader before the epoch',
   'truncation durability': steps.kept,
   // Broadcast
   ack: 'A leader must count each ACK once, for its own proposal and connection, and only while it serves',
@@ -70,6 +72,7 @@ export const rulesInEnglish = {
   'proposals are synced before their ACK': steps.synced,
   'one transaction per zxid': 'A leader must give each transaction a new, higher zxid',
   'log matching': 'A zxid must stand for the same transaction in each log',
+  'applied is committed': steps.commit,
   integrity: 'A server must apply only what a leader has proposed, and only once',
   agreement: 'Servers must apply the same transactions',
   'total order': 'Servers must apply transactions in the same order',

@@ -2,6 +2,7 @@
 import { protectedBy, ruleNamesOf } from '../../../model/properties/protection.ts';
 import type { Protected } from '../../../model/safetySteps.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
+import { withDefences } from '../defences.ts';
 import type { Argument, Step } from '../step.ts';
 import { missingAt } from '../survival.ts';
 import { commitOf, termAt, termsOf } from '../terms.ts';
@@ -88,7 +89,9 @@ function ofLoss(scene: Scene): Argument {
       : 'leader' in values
         ? termAt(terms, server, row)
         : undefined;
-  return commit ? missingAt({ past, terms, record, commit }, lacking?.server ?? server, row, lacking) : [];
+  return commit
+    ? withDefences(past, missingAt({ past, terms, record, commit }, lacking?.server ?? server, row, lacking))
+    : [];
 }
 
 /** @param scene - Its breach is the input that a process could not handle. @param claim - The sentence of the assertion. */

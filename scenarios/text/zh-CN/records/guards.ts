@@ -42,6 +42,7 @@ export const translatedGuards: Readonly<Record<GuardName, string>> = {
   effect: '{entry} 之后，领导者 {server} 上的 {path} 是 {got}，而单台服务器上应为 {expected}',
   excuse: '服务器 {server} 以不成立的理由离开了领导者',
   ownVote: '服务器 {server} 的第一张选票是 {vote}，而不是 {expected}',
+  hidesLog: '服务器 {server} 向领导者报告的 zxid 是 {found:zxid}，而其日志已到 {expected:zxid}',
   oldVotes: '服务器 {server} 开始第 {round} 轮时已经计有选票',
   unsent: '服务器 {server} 没有把当前的选票发给所有投票者',
   unanswered: '服务器 {server} 没有回复 {peer} 的选票',

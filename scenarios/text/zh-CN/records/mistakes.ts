@@ -62,7 +62,7 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ZOOKEEPER-5094': '跟随者截断日志后、同步结束前失去领导者，内存里便留着日志中没有的事务。',
   'trunc-of-committed': '领导者让正在加入的跟随者截掉已提交但尚未应用的事务，之后才重新发送。',
   'ZOOKEEPER-1549': '服务器截断日志后仍加载截断点之后的快照，从未提交的事务因此重新出现。',
-  'trunc-keeps-next': '跟随者必须把日志截断到某个纪元的开头时，会留下其后的一个事务，而它从未被提交。',
+  'trunc-keeps-next': '跟随者必须把日志截断到它没有记录过的 zxid 时，会留下其后的一个事务，而它从未被提交。',
   'ZOOKEEPER-1319': '尚未提议任何事务的领导者把空的跟随者当作最新，不给它发送数据。',
   'ZOOKEEPER-2099': '领导者用磁盘上的日志同步跟随者，却没有发现日志里缺少它曾以快照形式收到的事务。',
   'snap-keeps-log':

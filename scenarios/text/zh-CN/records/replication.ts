@@ -87,8 +87,15 @@ export const properties = {
   },
   'one transaction per zxid': {
     title: '一个 zxid 只有一个事务',
-    sentence: '绝不会有两个不同的事务以同一个 zxid 提出。',
-    damage: twoPayloads,
+    sentence: '绝不会有两个不同的事务以同一个 zxid 提出，且每个 zxid 都高于其领导者已应用的事务。',
+    damage: (p) =>
+      p.why === 'low' ? '领导者 {server} 已应用 {last:zxid}，却以 zxid {zxid} 提出事务' : twoPayloads,
+  },
+  'applied is committed': {
+    title: '先提交后应用',
+    sentence: '正在服务的服务器只有在领导者提交某个事务之后，才会应用它或应答该写入。',
+    damage: (p) =>
+      `服务器 {server} ${{ answered: '应答了', serves: '开始服务时带有' }[p.why] ?? '应用了'} {entry}，而领导者只提交到 {committed:zxid}`,
   },
   'log matching': {
     title: '日志匹配',
@@ -110,7 +117,7 @@ export const properties = {
       '重启所能找回的，是已提交内容的一个前缀，其后是该服务器自己记录的内容，并且至少包含它确认过的一切。',
     damage: (p) =>
       p.has('acked')
-        ? '服务器 {server} 确认过 {acked:zxid}，重启后却位于 {found:zxid}'
+        ? `服务器 {server} 确认过 {acked:zxid}，${p.has('lacks') ? '重启后却会缺少 {lacks:zxid}：其磁盘只能完整地恢复到' : '重启后却位于'} {found:zxid}`
         : `服务器 {server} 从磁盘加载时，{entry} ${place(p, 'after')}，${p.why === 'misplaced' ? `而它本应${place(p, 'expected')}` : '而它不该在那里'}`,
     consequence: '有服务器丢失它已确认的写入',
   },
@@ -127,9 +134,12 @@ export const properties = {
   },
   'history is synced before the ACK of NEWLEADER': {
     title: '历史落盘后才确认 NEWLEADER',
-    sentence: '跟随者只有在纪元和领导者的全部历史都已写入磁盘并同步之后，才会确认 NEWLEADER。',
+    sentence:
+      '跟随者只有在纪元和领导者的全部历史都已写入磁盘并同步之后，才会确认 NEWLEADER。它先保存历史，再保存纪元。',
     damage: (p) =>
-      `${p.has('zxid') ? '{entry}' : '纪元 {epoch}'} 尚未落盘，服务器 {server} 就接受了领导者 {leader}`,
+      p.why === 'epochFirst'
+        ? '服务器 {server} 保存了 currentEpoch {epoch}，而其磁盘止于 {synced:zxid}，还没有领导者 {leader} 的 {entry}'
+        : `${p.has('zxid') ? '{entry}' : '纪元 {epoch}'} 尚未落盘，服务器 {server} 就接受了领导者 {leader}`,
   },
   'history is applied before serving': {
     title: '先应用历史再服务',

@@ -12,7 +12,7 @@ export const kills: Readonly<Record<string, readonly string[]>> = {
   'ZOOKEEPER-1154': ['agreement', 'total order', 'prefix consistency'],
   'snap-keeps-log': ['agreement', 'total order', 'prefix consistency'],
   'no-trunc': ['agreement'],
-  'deliver-at-proposal': ['agreement'],
+  'deliver-at-proposal': ['agreement', 'applied is committed'],
   'ZOOKEEPER-1319': ['total order', 'local primary order'],
   'ZOOKEEPER-2099': ['total order', 'prefix consistency'],
   'ZOOKEEPER-1551': ['total order', 'contiguity'],

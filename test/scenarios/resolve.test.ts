@@ -99,7 +99,15 @@ zablab: 3
       }),
     );
     expect(run.ensemble.servers.map(({ disk }) => disk)).toEqual([
-      { zxid: 3 * 4_294_967_296 + 7, currentEpoch: 3, acceptedEpoch: 3 },
+      {
+        zxid: 3 * 4_294_967_296 + 7,
+        currentEpoch: 3,
+        acceptedEpoch: 3,
+        log: [
+          { from: 2 * 4_294_967_296 + 1, to: 2 * 4_294_967_296 + 1 },
+          { from: 3 * 4_294_967_296 + 1, to: 3 * 4_294_967_296 + 7 },
+        ],
+      },
       { zxid: 2 * 4_294_967_296 + 1, currentEpoch: 4, acceptedEpoch: 4 },
     ]);
   });

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { stories } from '../../../scenarios/story/builtIn/stories.ts';
-import type { FromWorker, ToWorker } from '../../../viz/trace/protocol.ts';
+import type { FromWorker, ToWorker } from '../../../viz/trace/messages.ts';
 import { digestOf } from '../../../viz/worker/runStory.ts';
 import { type Bundle, bundleDigests } from '../../determinism/bundle.ts';
 import pinned from '../../determinism/pinned.json' with { type: 'json' };

@@ -11,6 +11,7 @@ import { isGuess } from './guess.ts';
 import type { Choice, Step } from './lesson.ts';
 import './lessons.css';
 import { indexOf, lessons, type Place, placeIn, placesOf, startOf } from './lessons.ts';
+import { StartingValues } from './StartingValues.tsx';
 import { leave, take } from './taking.ts';
 import { Terms } from '../parts/Terms.tsx';
 import { type Steps, useSteps } from './useSteps.ts';
@@ -56,6 +57,7 @@ function Card({ lab, place }: CardProps): JSX.Element {
       </header>
       <div aria-live="polite">{standing === 'atStop' ? <Said lab={lab} place={place} /> : null}</div>
       {standing === 'going' ? <Asked lab={lab} place={place} step={place.step} /> : null}
+      {standing !== 'away' && place.part.steps[place.step]?.hasValues ? <StartingValues lab={lab} /> : null}
       {standing !== 'away' && lab.layers.value.has('logs') ? <Logs lab={lab} /> : null}
       {standing === 'atStop' ? (
         <div class="next">

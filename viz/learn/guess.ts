@@ -26,9 +26,11 @@ export function guessLesson(
   const steps: Lesson['parts'][number]['steps'] = [
     {
       at: 'start',
-      layers: [...layers, 'starts'],
+      // The table has the values. The picture has no room for those of many servers.
+      layers: [],
+      hasValues: true,
       headline: words.headline,
-      says: words.says,
+      says: '',
       scene: [],
       asks: words.asks,
       choices: [...members.map((member) => choiceOf(member, winner, words)), none],

@@ -54,6 +54,8 @@ export interface Step {
   /** In all texts, `#3` is server 3, drawn as in the picture. */
   readonly says: string;
   readonly layers?: readonly LayerName[];
+  /** Shows the table of the servers' starting values, until the next stop. */
+  readonly hasValues?: true;
   /** Shows the ladder of the election. */
   readonly hasLadder?: true;
   /** What the picture shows here, in the words of `test/viz/sceneFacts.ts`. A test checks it, and that the picture has what the text names. */

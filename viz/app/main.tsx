@@ -2,6 +2,7 @@
 import { render } from 'preact';
 import { paletteCss } from '../look/palette.ts';
 import { App } from './App.tsx';
+import { fitSlide } from './fitSlide.ts';
 import { createLab } from '../state/createLab.ts';
 
 document.head.append(
@@ -10,3 +11,4 @@ document.head.append(
 const root = document.querySelector('#lab');
 const lab = await createLab();
 if (root !== null) render(<App lab={lab} />, root);
+fitSlide(lab);

@@ -70,6 +70,8 @@ const EDGE = 4;
 const CLIENT_ABOVE = 46;
 const CLIENT_BELOW = 56;
 const ZNODES = 62;
+/** From the middle of a client to the far edge of its padlock. */
+const PADLOCK_REACH = 60;
 
 type Drawn = Pick<Cast, 'servers' | 'clients' | 'quorum'>;
 
@@ -111,7 +113,10 @@ function layoutWith(largest: number, cast: Drawn, layers: Layers, room: Size): L
     return { id, angle, radius, isClient: false, ...onOrbit(orbit, angle) };
   });
   const y = bottom * height + under + CLIENT_ABOVE;
-  const clientWidth = Math.min(220, room.width / Math.max(1, clients.length));
+  const forPadlocks = layers.has('locks')
+    ? (room.width - 2 * PADLOCK_REACH) / Math.max(1, clients.length - 1)
+    : 220;
+  const clientWidth = Math.min(220, forPadlocks, room.width / Math.max(1, clients.length));
   const row = clients.map((id, index): Seat => {
     const x = clientWidth * (index - (clients.length - 1) / 2);
     return { id, angle: Math.PI / 2, radius: CLIENT_RADIUS, x, y, isClient: true };

@@ -75,5 +75,14 @@ export function MomentList({ lab, lines, i, label }: MomentListProps): JSX.Eleme
 export function scrollWithin(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement): void {
   const isSeen =
     offsetTop >= list.scrollTop && offsetTop + offsetHeight <= list.scrollTop + list.clientHeight;
-  if (!isSeen) list.scrollTop = offsetTop - list.clientHeight / 2;
+  if (!isSeen) list.scrollTop = offsetTop - Math.max(0, list.clientHeight - offsetHeight) / 2;
+  if (followed.has(list)) return;
+  followed.add(list);
+  // What appears beside the list takes room from it, such as the answer in class.
+  new ResizeObserver(() => {
+    const current = list.querySelector<HTMLElement>('[aria-current]');
+    if (current !== null) scrollWithin(list, current);
+  }).observe(list);
 }
+
+const followed = new WeakSet<HTMLElement>();

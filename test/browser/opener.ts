@@ -1,7 +1,7 @@
 /** The built page in a browser, for tests: open it at some address, look at it, press what is there. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Frame, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { launchBrowser } from '../../bench/browser/launch.ts';
 import { type Served, serve } from '../../bench/browser/serve.ts';
@@ -111,7 +111,7 @@ export class Opener {
 }
 
 /** Until a run is shown, and nothing is being computed or loaded. */
-export const shown = async (page: Page): Promise<void> => {
+export const shown = async (page: Page | Frame): Promise<void> => {
   await page.waitForFunction(
     () =>
       document.querySelector('.lab :is(.transport, .cardPage, .logRoles, .numbers), figure iframe') !==
@@ -140,12 +140,12 @@ export const drawn = (page: Page): Promise<void> =>
 
 export const headline = (page: Page) => page.locator('#headline').textContent();
 export const leaderOn = (page: Page) => page.locator('.verdict').getAttribute('data-leader');
-export const digestOn = (page: Page) => page.locator('.lab').getAttribute('data-digest');
+export const digestOn = (page: Page | Frame) => page.locator('.lab').getAttribute('data-digest');
 export const rowOn = async (page: Page) => Number(await page.locator('.transport').getAttribute('data-row'));
-export const press = (page: Page, name: string | RegExp) =>
+export const press = (page: Page | Frame, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true }).click();
 export const openTab = (page: Page, name: string) => page.locator(`#tab-${name}`).click();
-export const pictureOn = (page: Page) => page.locator('#picture').innerHTML();
+export const pictureOn = (page: Page | Frame) => page.locator('#picture').innerHTML();
 
 /** A taller headline makes the picture's box smaller. One frame measures the box, and the next one draws. Needs a running clock. */
 export async function fittedPictureOn(page: Page): Promise<string> {
@@ -223,7 +223,7 @@ export const textsBelow = (page: Page, pixels: number): Promise<readonly string[
       const isSeen = element.checkVisibility() && element.closest('.unseen, option') === null;
       if (!isSeen || node.textContent?.trim() === '' || element.getBoundingClientRect().width < 2) continue;
       const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
-      const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
+      const scale = matrix === null ? element.currentCSSZoom : Math.hypot(matrix.a, matrix.b);
       const size = scale * Number.parseFloat(getComputedStyle(element).fontSize);
       const name = element.closest('[class]')?.getAttribute('class');
       if (size < least - 0.05) found.add(`${element.tagName} in ${name}: ${size.toFixed(1)} px`);

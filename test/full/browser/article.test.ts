@@ -3,6 +3,7 @@ import type { FrameLocator, Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { OPENING_FIGURE, sections } from '../../../viz/learn/article/sections.ts';
 import { prepare, violationsHere } from '../../browser/access.ts';
+import { hiddenOn } from '../../browser/hidden.ts';
 import { follow, Opener, openMenu, press, shown, TODAY } from '../../browser/opener.ts';
 import { oneIn } from '../../support/amount.ts';
 import { given } from '../../support/given.ts';
@@ -224,20 +225,11 @@ it.each(
       for (const section of await page.locator('section').evaluateAll((all) => all.map(({ id }) => id))) {
         const figure = await figureOf(page, section);
         await figure.locator('.scene').press('End');
-        const outside = await figure.locator('.scene').evaluate((scene) => {
-          const root = document.documentElement;
-          return Math.max(
-            ...[scene, root].flatMap((one) => [
-              one.scrollHeight - one.clientHeight,
-              one.scrollWidth - one.clientWidth,
-            ]),
-          );
-        });
-        if (outside > 1) found.push(`${section} is ${outside} px too large`);
         const frame = await (await page.locator(`#${section} iframe`).elementHandle())?.contentFrame();
         if (frame === null || frame === undefined) throw new Error(`${section} has no frame`);
         await prepare(frame);
-        found.push(...(await violationsHere(frame)).map((one) => `${section}: ${one}`));
+        const faults = [...(await hiddenOn(frame, 'slide')), ...(await violationsHere(frame))];
+        found.push(...faults.map((fault) => `${section}: ${fault}`));
       }
       expect(found).toEqual([]);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);

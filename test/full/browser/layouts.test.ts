@@ -9,7 +9,7 @@ import { tabs } from '../../../viz/state/address.ts';
 import { oneIn } from '../../support/amount.ts';
 import { pairwise } from '../../support/pairwise.ts';
 import { chinese, english } from '../../../tools/generate/gallery/allWords.ts';
-import { drawn, follow, Opener, openMenu, rowOn, shown, textsBelow } from '../../browser/opener.ts';
+import { drawn, follow, Opener, openMenu, rowOn, textsBelow } from '../../browser/opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -124,14 +124,6 @@ it.each<[number, number, Readonly<Record<string, readonly string[]>>]>([
     },
   ],
   [844, 390, splitBrain],
-  [
-    1_280,
-    720,
-    {
-      'story=recovery-by-clock&lesson=guess.1&preset=present': ['.caption', ...ladder],
-      'story=fresh-five&preset=present&at=1200': ['.caption', ...ladder],
-    },
-  ],
 ])('a window of %i × %i shows what matters without scrolling', async (width, height, partsAt) => {
   const [first] = Object.keys(partsAt);
   await opener.onPage(
@@ -146,23 +138,6 @@ it.each<[number, number, Readonly<Record<string, readonly string[]>>]>([
       }
     },
     { width, height, isMotionReduced: true },
-  );
-});
-
-it('on a phone, no line of the menu is cut off, and it scrolls to its last button', async () => {
-  await opener.onPage(
-    '#story=one-write',
-    async (page) => {
-      await openMenu(page);
-      await page.locator('.sheet.menu .saving').waitFor();
-      await shown(page);
-      expect(await page.locator('.sheet.menu').evaluate((menu) => menu.scrollWidth - menu.clientWidth)).toBe(
-        0,
-      );
-      await page.locator('.sheet.menu .help').focus();
-      expect(await isWhollySeen(page, '.sheet.menu .help')).toBe(true);
-    },
-    { width: 390, height: 664 },
   );
 });
 

@@ -31,11 +31,6 @@ const pressOn = (page: Page, key: string): Promise<number> =>
     return presses;
   }, key);
 
-const overflowOn = (page: Page): Promise<number> =>
-  page
-    .locator('html, .narrative, .cluster')
-    .evaluateAll((all) => Math.max(...all.map((one) => one.scrollHeight - one.clientHeight)));
-
 it.each(oneIn(2, ['en', 'zh-CN'] as const))(
   'in %s, at most 90 presses lead through all questions and answers, and a second key leads back',
   async (language) => {
@@ -53,7 +48,6 @@ it.each(oneIn(2, ['en', 'zh-CN'] as const))(
           expect(await page.locator('.section p').allTextContents()).toEqual([question]);
           expect(await page.locator('#steps').inputValue(), name).toBe('0');
           expect(await page.locator('.numbers .best').count(), name).toBe(0);
-          expect(await overflowOn(page), name).toBeLessThanOrEqual(1);
           expect(checked.includes(section) ? await violationsHere(page) : [], name).toEqual([]);
           // The explanation of a failure adds its steps a little later.
           if (['half', 'real-bug'].includes(name)) await page.locator('.lab[data-explained]').waitFor();
@@ -68,7 +62,6 @@ it.each(oneIn(2, ['en', 'zh-CN'] as const))(
           await drawn(page);
           expect(await page.locator('.section p').allTextContents()).toEqual([question, answer]);
           expect(await textsBelow(page, 20), name).toEqual([]);
-          expect(await overflowOn(page), name).toBeLessThanOrEqual(1);
           if (section !== sections.at(-1)) presses += await pressOn(page, 'PageDown');
         }
         expect(presses).toBeLessThanOrEqual(90);

@@ -44,7 +44,7 @@ export async function* fuzzLoop(subject: Subject, runs: Runs): AsyncGenerator<Ch
 }
 
 function withRun(chunk: Chunk & Counts, outcome: Outcome): Chunk & Counts {
-  const { failure, failed, harm, overlap, fewest, isLast: ends } = outcome;
+  const { failure, failed, harm, overlap, fewest, broken, isLast: ends } = outcome;
   const { failures, account = [], overlaps = [] } = chunk;
   const index = chunk.from + chunk.runs;
   // Only the first of each property is shrunk.
@@ -55,6 +55,7 @@ function withRun(chunk: Chunk & Counts, outcome: Outcome): Chunk & Counts {
   const more = {
     ...(failed && isNew && { drawn: failed }),
     ...(harm && { harm }),
+    ...(broken && { broken }),
     ...(ends !== undefined && { isLast: ends }),
     ...(fewest !== undefined && { fewest }),
   };

@@ -111,6 +111,8 @@ export interface Outcome {
   readonly isLast?: boolean;
   /** In the search of a story for a harm: the number of added faults. */
   readonly fewest?: number;
+  /** In a search for a guarantee of clients: how the failure breaks it. */
+  readonly broken?: Broken;
   /** The run that has the failure, if it is not the one that was drawn. */
   readonly failed?: Drawn;
   /** Of a run with many branches: those that have failed in other ways. */

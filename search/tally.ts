@@ -90,7 +90,7 @@ export interface FoundFailure {
   readonly fewest?: number;
   /** Only in results of 0.6.0: it is listed, and has not failed its search. */
   readonly isTolerated?: true;
-  /** Only of a run that stands in the table of guarantees. */
+  /** Only of a run that stands in the table of guarantees, or breaks one of clients. */
   readonly broken?: Broken;
 }
 

@@ -31,6 +31,7 @@ import type { SearchPlan } from '../../search/driver.ts';
 import { ScenarioError, type ScenarioWarning } from '../../scenarios/text/mistakes/scenarioError.ts';
 import { acceptedBugs } from './acceptOption.ts';
 import type { Gaps } from '../../search/overlap/premises.ts';
+import { type ClientGuarantee, isClientGuarantee } from '../../search/guarantees/guarantee.ts';
 import type { Listed } from '../../search/subject.ts';
 import { guidedMessage } from './guidedTexts.ts';
 import { faultLimitsOf } from './faultOptions.ts';
@@ -79,6 +80,8 @@ export interface FuzzSetting extends Limits {
   readonly warnings?: readonly ScenarioWarning[];
   /** The harm that is aimed at. */
   readonly find: HarmName | null;
+  /** The guarantee of clients that `--find` asks about. */
+  readonly findOfClients?: ClientGuarantee | null;
   readonly bug: Bug | null;
   readonly release: Release;
   readonly standIns?: readonly StandIn[] | undefined;
@@ -98,6 +101,8 @@ const DEFAULT_RUNS = 1_000;
 const RUNS_TO_FIND = 5_000;
 /** Where the protocol rules a split brain out, more runs add nothing to the overlaps of leaders. */
 const RUNS_FOR_OVERLAPS = 200;
+/** Each tries the same faults, with other delays. */
+const RUNS_FOR_CLIENTS = 50;
 /** The limit of `FuzzOptions`. */
 const SERVERS_MAX = 9;
 
@@ -107,23 +112,28 @@ const SERVERS_MAX = 9;
  */
 export function readSearch(typed: CampaignOptions) {
   const given = valuesOf(searchOptions, typed);
-  const { bug = null, find = null, set: settings = [], full, seed = '1' } = given;
+  const { bug = null, find: asked = null, set: settings = [], full, seed = '1' } = given;
+  const [find, findOfClients] = isClientGuarantee(asked) ? [null, asked] : [asked, null];
+  if (findOfClients !== null && (bug !== null || given.runs === 'all'))
+    throw conflict(`--find ${findOfClients}`, bug === null ? '--runs all' : '--bug');
   const isEach = given.runs === 'all';
   if (bug !== null && settings.some((setting) => keyAndValue(setting)[0] === 'variants'))
     throw conflict('--bug', '--set variants');
   const declared: Options = searchOptions;
   const isPassed = ([key]: [string, unknown]): boolean =>
-    declared[key]?.determines === 'run' && !(key in storyOptions) && key !== 'bug' && key !== 'faults';
-  const passed: Pick<Given, 'find' | 'search'> = Object.fromEntries(Object.entries(given).filter(isPassed));
+    declared[key]?.determines === 'run' && !(key in storyOptions) && !['bug', 'faults', 'find'].includes(key);
+  const passed: Pick<Given, 'search'> = Object.fromEntries(Object.entries(given).filter(isPassed));
   return {
     ...given,
     seed,
     bug,
     find,
+    findOfClients,
     settings,
     /** The options of the subject, besides those that change its ensemble. */
     passed: {
       ...passed,
+      ...(find !== null && { find }),
       ...faultLimitsOf(typed),
       ...(isEach && { isEachFault: true }),
       ...(bug !== null && { asked: namesOfBug(bug) }),
@@ -208,7 +218,7 @@ export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?:
   if (each) numberOf('--only', only?.toString(), 0, each.runs - 1);
   else if (typed.runs !== undefined && only !== undefined) throw conflict('--runs', '--only');
   const all = each ? Math.max(each.runs, shard.count) : numberOf('--runs', typed.runs, shard.count, RUNS_MAX);
-  const asked = only === undefined ? (all ?? usual) : 1;
+  const asked = only === undefined ? (all ?? (isClientGuarantee(find) ? RUNS_FOR_CLIENTS : usual)) : 1;
   const plan = { from: only ?? 0, runs: forMs === Infinity ? asked : null, shard };
   const part = partOf(plan.runs ?? RUNS_MAX, shard);
   const runs = plan.runs === null ? Infinity : part.runs;

@@ -14,7 +14,7 @@ import {
   workers,
   faultOptions,
 } from '../arguments/sharedOptions.ts';
-import { harmNames } from '../../scenarios/run/harm/harm.ts';
+import { guaranteeNames } from '../../search/guarantees/guarantee.ts';
 import { integer, milliseconds, oneOf } from '../arguments/values.ts';
 import { acceptedBugs } from './acceptOption.ts';
 import { shardOf } from './shard.ts';
@@ -43,8 +43,8 @@ export const searchOptions = {
   ),
   find: {
     ...find,
-    text: `${find.text}. The search ends when it first finds that harm`,
-    read: oneOf(harmNames),
+    text: `${find.text}; or two-lock-holders or stale-read. The search ends when it finds that`,
+    read: oneOf(guaranteeNames),
     inputs: ['model', 'story'],
     determines: 'run',
   },

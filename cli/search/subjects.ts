@@ -12,7 +12,7 @@ import { storySubject } from '../../search/subjects/stories.ts';
 import { playProgram } from '../live/programs/playProgram.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
-import { guaranteeSearch } from '../../search/guarantees/guaranteeSearch.ts';
+import { clientSearch, guaranteeSearch } from '../../search/guarantees/guaranteeSearch.ts';
 import { overCases } from '../../search/subjects/cases.ts';
 import { asking } from '../../search/subjects/asking.ts';
 import { tellingLimits } from './faultOptions.ts';
@@ -51,6 +51,7 @@ async function newSubject(options: SubjectOptions, onFailedAsWritten?: OnRemark)
         });
   if (!('story' in options))
     return asking(withLeaders(await plainSubject(options)), { ...options, about: 'model' });
+  if (options.findOfClients) return clientSearch(options, options.findOfClients);
   if (options.seed !== undefined) return guaranteeSearch(options, onFailedAsWritten, withLeaders);
   const runs = overCases(options, (story, label) =>
     storySubject(story, options, (remark) => onFailedAsWritten?.({ ...remark, ...(label && { label }) })),

@@ -2,6 +2,7 @@
 import { properties as builtIn, type ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import { harmMonitors } from './harm/monitors.ts';
+import { clientMonitors } from './harm/ofClients.ts';
 import type { RunParts } from './runWith.ts';
 
 /** For a run that is only played to look at its events. */
@@ -12,7 +13,9 @@ export function checkingOnly(
   property: string | readonly string[],
   own: readonly Property<ZabProcess>[] = [],
 ): RunParts {
-  const wanted = [...builtIn, ...harmMonitors, ...own].filter(({ name }) => [property].flat().includes(name));
+  const wanted = [...builtIn, ...harmMonitors, ...clientMonitors, ...own].filter(({ name }) =>
+    [property].flat().includes(name),
+  );
   if (wanted.length === 0) return { properties: own };
   return { ...UNWATCHED, properties: wanted };
 }

@@ -8,6 +8,7 @@ import { ASSERTION, type Failure, failureOf, LEADERLESS, serverToReturn, STOPPED
 import { leaderlessAfter, leaderlessIn } from './account/leaderless.ts';
 import { type HarmName, propertyOfHarm } from './harm/harm.ts';
 import { harmMonitors } from './harm/monitors.ts';
+import { clientMonitors } from './harm/ofClients.ts';
 import { stopIn } from './account/waits.ts';
 import { stayingOut } from './outages/staysOut.ts';
 
@@ -118,7 +119,9 @@ export function playStory(
 /** @returns The parts with the monitors of the harms among these names. */
 function withMonitors(parts: RunParts, names: readonly string[]): RunParts {
   const { properties = [] } = parts;
-  const more = harmMonitors.filter((one) => names.includes(one.name) && !properties.includes(one));
+  const more = [...harmMonitors, ...clientMonitors].filter(
+    (one) => names.includes(one.name) && !properties.includes(one),
+  );
   return more.length === 0 ? parts : { ...parts, properties: [...properties, ...more] };
 }
 

@@ -73,14 +73,23 @@ const VERBS: Readonly<Partial<Record<ClientRequest['type'], StaleRead['verb']>>>
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const isRemoval = ({ type }: NewerWrite): boolean => type === 'delete' || type === 'closeSession';
 
-/** Follows one run. It cannot be forked. */
+/** Follows one run. */
 export class StaleReads {
-  private readonly families = new Map<string, Family>();
+  private families = new Map<string, Family>();
   /** The session of each ephemeral znode. */
-  private readonly owners = new Map<string, string>();
-  private readonly waiting = new Map<Pending, Before>();
+  private owners = new Map<string, string>();
+  private waiting = new Map<Pending, Before>();
   /** By caller: its last answered sync, and the row in which it was asked. */
-  private readonly syncs = new Map<number, { readonly server: ProcessId; readonly row: number }>();
+  private syncs = new Map<number, { readonly server: ProcessId; readonly row: number }>();
+
+  copy(): StaleReads {
+    const other = new StaleReads();
+    other.families = new Map(this.families);
+    other.owners = new Map(this.owners);
+    other.waiting = new Map(this.waiting);
+    other.syncs = new Map(this.syncs);
+    return other;
+  }
 
   /** @param event - What the row means in the view of requests. @returns The stale read that is answered there, if any. */
   note(event: RequestEvent, seen: SeenObservation): StaleRead | null {

@@ -20,9 +20,15 @@ export interface TwoHolders {
   readonly second: Party;
 }
 
-/** Follows one run. It cannot be forked. */
+/** Follows one run. */
 export class Holders {
-  private readonly byPath = new Map<string, { readonly session: string; readonly atUs: number }>();
+  private byPath = new Map<string, { readonly session: string; readonly atUs: number }>();
+
+  copy(): Holders {
+    const other = new Holders();
+    other.byPath = new Map(this.byPath);
+    return other;
+  }
 
   /** @param view - It has noted this row. @returns The znodes that get their second holder there. */
   note(event: RequestEvent, seen: SeenObservation, view: Readonly<Requests>): readonly TwoHolders[] {

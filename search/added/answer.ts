@@ -35,7 +35,7 @@ export function answerFor(own: Case, story: Scenario, property: string): FuzzMes
     .map((step, index) => ({ step, us: timeOf(step, index) ?? 0, event: happened[index]?.[0]?.event ?? 0 }))
     .slice(numbers.length);
   const causes = added
-    .filter(({ step }) => !isRequest(step) && !isService(step))
+    .filter(({ step }) => 'pauseClient' in step || (!isRequest(step) && !isService(step)))
     .toSorted((a, b) => a.us - b.us || a.event - b.event)
     .map(({ step, us }): AddedCause => {
       const after = marks.findLast((mark) => mark.us <= us)?.number ?? null;
@@ -59,6 +59,7 @@ export function answerFor(own: Case, story: Scenario, property: string): FuzzMes
 
 export function whatOf(step: AuthoredStep): Pick<AddedCause, 'verb' | 'servers'> {
   const verb = verbOf(step);
+  if ('pauseClient' in step) return { verb, servers: [String(step.pauseClient.by ?? 1)] };
   const named =
     'partition' in step ? step.partition.toSorted((a, b) => a.length - b.length)[0] : actionIn(step)[verb];
   return { verb, servers: [named].flat().map(String) };

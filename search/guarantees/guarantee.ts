@@ -1,11 +1,10 @@
 /** What the search of a story or a `zoo.cfg` answers: for each guarantee, the fewest added faults that it has found to break it. */
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
+import { type ClientGuarantee, clientGuarantees } from '../../scenarios/run/harm/ofClients.ts';
 
-/** ZooKeeper does not give these, although many applications rely on them. They fail only a search that asks for one. */
-export const clientGuarantees = ['two-lock-holders', 'stale-read'] as const;
-export type ClientGuarantee = (typeof clientGuarantees)[number];
+export { type ClientGuarantee, clientGuarantees };
 
-/** Each is named after what breaks it, as `--find` takes it. */
+/** Each is named after what breaks it, as `--find` takes it. Those of clients fail only a search that asks for one. */
 export const guaranteeNames = [...harmNames, ...clientGuarantees] as const;
 export type GuaranteeName = (typeof guaranteeNames)[number];
 

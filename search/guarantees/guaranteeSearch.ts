@@ -9,14 +9,17 @@ import { namedBugs, withFixed } from '../subjects/accepting.ts';
 import { asking, type Question } from '../subjects/asking.ts';
 import { type Case, casesOf, inAllCases, inTurns, overCases } from '../subjects/cases.ts';
 import { randomRuns, type StoryOptions } from '../subjects/stories.ts';
+import { playClients } from './clientRun.ts';
 import { type Example, failureWithHarm } from './counterexamples.ts';
-import { isClientGuarantee } from './guarantee.ts';
+import { type ClientGuarantee, isClientGuarantee } from './guarantee.ts';
 import { type Aim, defaultRunsOf, firstRandomRun, type Order, orderFor } from './order.ts';
 import { orderedRuns, singleFaultsOf } from './orderedRuns.ts';
 
 export interface GuaranteeOptions extends StoryOptions, Pick<Question, 'isChosen' | 'chosenBug'> {
   readonly story: Scenario;
   readonly cases?: readonly Case[] | undefined;
+  /** The only guarantee that is asked about, if it is one of clients. */
+  readonly findOfClients?: ClientGuarantee | undefined;
   /** Only the harm counts: no other search is played beside this one, and no client at an old leader. */
   readonly isAlone?: boolean | undefined;
 }
@@ -51,6 +54,26 @@ export function guaranteeSearch(
   const all = besides(own, options.isAlone === true ? [] : otherSearches(options, order, listed));
   return options.find === undefined ? all : finding(all, options.find, listed);
 }
+
+/** Only one run of the order can break a guarantee of clients. So each run of this search is that run, with other delays. */
+export const clientSearch = (options: GuaranteeOptions, name: ClientGuarantee): Subject =>
+  overCases(options, (story) => {
+    const { subject, frame, space, asWritten } = randomRuns(story, options);
+    const play: Subject['play'] = ({ guided: seed = '1' }) => {
+      const { counterexamples: [found] = [], ...outcome } = playClients(frame, seed, asWritten, [name]);
+      if (found === undefined) return outcome;
+      const { failure, drawn: failed, broken } = found;
+      return {
+        ...outcome,
+        account: [...outcome.account, failureEntry(failure)],
+        failure,
+        failed,
+        broken,
+        isLast: true,
+      };
+    };
+    return { ...subject, draw: (seed) => ({ ...space.plain(seed), guided: seed }), play };
+  });
 
 /** A search by levels reaches a split brain only where the story lets two quorums miss each other. */
 function aimsFor(stories: readonly Scenario[]): readonly Aim[] {

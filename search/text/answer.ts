@@ -13,6 +13,7 @@ export interface AddedCause {
 
 export function whatOf({ verb, servers }: Pick<AddedCause, 'verb' | 'servers'>): string {
   const who = list(servers, 'en');
+  if (verb === 'pauseClient') return `client ${who} is paused`;
   if (!Object.hasOwn(whatHappens, verb)) return `"${verb} ${who}" happens`;
   const cause = whatHappens[verb as FaultName];
   return servers.length === 1 && who !== 'all' ? cause(who, 'is', 's') : cause(who, 'are', '');

@@ -27,6 +27,7 @@ export const NIGHTLY = [
   'clients',
   'exec',
   'execVerdicts',
+  'firefox',
   'nodes',
 
   // They wait for real servers, sockets or Redis.

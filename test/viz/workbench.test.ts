@@ -53,6 +53,7 @@ it.each(rungNames)('each random example about the %s is possible, and lights tha
 it('edits of the rows are settings', () => {
   const { members } = replayOfStory(ELECTION_STORY).summary;
   expect(withField({ 'zxid.1': '3' }, 1, 'zxid', ' ')).toEqual({});
+  expect(withTimeToElect(withField({}, 4, 'start', '2m'), 5_000_000)).toHaveProperty('until', '123s');
   expect(withTimeToElect(withField({}, 4, 'start', '20.5'), 5_000_000)).toEqual({
     'start.4': '20.5s',
     until: '24s',

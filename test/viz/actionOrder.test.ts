@@ -56,6 +56,9 @@ describe('an answer of the worker', () => {
     expect(request.value.settings).toEqual({ 'start.1': '1s' });
     expect(refusal.value?.request.settings).toEqual({ 'start.1': '1s', 'zxid.2': 'x' });
     expect(await act.outcome()).toBeNull();
+    act.vary({ seed: null, settings: { 'zxid.2': 'y' } });
+    await tab.settle();
+    expect(location.hash).not.toContain('zxid');
   });
 
   it('says that code cannot be loaded, and the run stays', async () => {

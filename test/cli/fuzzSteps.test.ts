@@ -48,7 +48,7 @@ it('a failure keeps the steps in its capsule, its results and its commands', asy
   const { code, out } = await typed(`${search} --runs 2 --shard 2/2 --workers 1 --results lost.ndjson`);
   expect(code).toBe(1);
   expect(out).toContain(`zablab ${search} --seed 1 --only 1\n`);
-  const [, capsule = ''] = /zablab replay (\S+)/.exec(out) ?? [];
+  const [, capsule = ''] = /zablab explain (\S+)/.exec(out) ?? [];
   expect(readFileSync(join(folder.path, capsule), 'utf8')).toMatch(/"powerOff": ?"all"/);
   expect((await typed('report lost.ndjson --json')).out).toContain(JSON.stringify(steps).slice(1, -1));
 });

@@ -100,6 +100,14 @@ it('an ensemble of one waits for no followers, and a line of releases without th
 });
 
 it('a report of an outage names the rule, and then what has happened', async () => {
-  const { out } = await asked('--servers 1', '2s write 1 /a=1', '5s loseDisk 1 snapshots');
+  const { out } = await typed(
+    'explain',
+    '--servers',
+    '1',
+    '--do',
+    '2s write 1 /a=1',
+    '--do',
+    '5s loseDisk 1 snapshots',
+  );
   expect(out).toContain('This violates "the ensemble has a leader": the ensemble stays without a leader');
 });

@@ -30,12 +30,12 @@ describe.each(['en', 'zh-CN'])('in %s', (language) => {
     ).toBeLessThanOrEqual(8);
   });
 
-  it('a red check tells a cause once, in 25 lines', async () => {
+  it('a red check tells a cause once, in 40 lines besides its story', async () => {
     const out = await typed(
       `check lists.yaml twin.yaml --no-built-in --fuzz 2 --workers 1 --lang ${language}`,
     );
     const [first = '', , second = ''] = out.split(/^(?=[✗-] (?:lists|twin).yaml)/m);
-    expect(first.split('\n').length).toBeLessThanOrEqual(26);
+    expect(first.replace(/^ {2}zablab: 3\n(?: {2}.*\n)*/m, '').split('\n').length).toBeLessThanOrEqual(41);
     expect([first, second].map((entry) => /^(?:cause|原因) /m.test(entry))).toEqual([true, false]);
     expect(second).toContain('zablab run twin.yaml');
   });

@@ -17,10 +17,9 @@ import { folderWith, zablab } from '../cli/terminal.ts';
 import { oneIn } from '../support/amount.ts';
 
 const COLUMNS = 100;
-const ROWS = [
-  ...['rule', 'place', 'harm', 'why', 'servers', 'cause', 'needs', 'approximate'],
-  ...['faults', 'heals', 'remedy', 'accept'],
-] as readonly RowName[];
+const ROWS = 'rule place harm why servers cause needs approximate faults heals remedy accept'.split(
+  ' ',
+) as RowName[];
 
 const contextIn = (language: Language) => contextOf({ env: {} } as never, language);
 
@@ -70,7 +69,7 @@ it.each(oneIn(30, failingBugs))('the report of %s has the layout in both languag
     const { rows } = requireLayout(text, language);
     expect(rows).toContain('why');
     expect(text).not.toMatch(/…$/m);
-    if (originOf(bug)?.kind === 'invented') expect(text).not.toContain('zablab conform');
+    expect(originOf(bug)?.kind === 'invented' && text.includes('zablab conform')).toBe(false);
   }
 });
 

@@ -331,7 +331,7 @@ it('the capsule of an invariant is explained up to its violation, and `run` name
   const here = { directory: folder };
   const { out } = await zablab(['explain', 'gone.zsim'], here);
   expect(out).toMatch(
-    /2\.000 s {2}This violates "gone"\n\nservers {2}1: mode leader, read\("\/a"\) "x"\n\n(?: .*\n)+\nview /,
+    /\nservers +1: mode leader, read\("\/a"\) "x"\n[^]*2\.000 s {2}This violates "gone"\n\n(?: .*\n)+\nview /,
   );
   expect(out).not.toMatch(/restarts|loop/);
   const run = await zablab(['run', 'gone.zsim'], here);

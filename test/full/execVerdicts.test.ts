@@ -217,6 +217,6 @@ it('a violation of the servers has the report of other commands, with the mistak
   const bug = ['--set', 'variants=ack-before-sync'];
   const { code, out } = await zablab('fuzz', '--exec', client('persists'), ...LOSE, ...bug);
   expect(code).toBe(1);
-  expect(out).toMatch(/^bug [^]*ack-before-sync[^]*▶/m);
+  expect(out).toMatch(/^cause +bug ack-before-sync[^]*The bug acts/m);
   expect(out).not.toContain('bytes:');
 });

@@ -69,7 +69,7 @@ it.each([
   ];
   const folder = folderWith({ 'story.json': JSON.stringify(storyOf(ensemble, '6s', ...steps)) });
   onTestFinished(() => folder.remove());
-  expect((await zablab(['run', 'story.json'], { directory: folder.path })).out).toMatch(line);
+  expect((await zablab(['explain', 'story.json'], { directory: folder.path })).out).toMatch(line);
 });
 
 describe('the snapshot for 1 waits in the leader while a write is committed', () => {

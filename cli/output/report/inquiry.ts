@@ -218,7 +218,7 @@ export function conformCommand({ inquiry, commands }: Failed): string | null {
 }
 
 /** @returns That command, or why real servers cannot play the story. */
-function realText(failure: Failed, context: Context): string | null {
+export function realText(failure: Failed, context: Context): string | null {
   const obstacles = failure.inquiry?.real?.obstacles ?? [];
   return obstacles.length > 0
     ? realWordsIn(context).unplayable(obstacles.slice(0, 1))

@@ -13,8 +13,8 @@ export function remedyTexts(failure: FailureRecord, context: Context): readonly 
   const { inquiry, replays, advice } = failure;
   const precaution = replays?.precaution;
   const ofStory = inquiry?.remedy?.[context.language];
-  if (ofStory !== undefined) return [ofStory];
   if (precaution?.helps === true) return [precaution.text];
+  if (ofStory !== undefined) return [ofStory];
   const fix = fixOf(failure, context);
   const found = [
     ...(advice?.remedies ?? []),

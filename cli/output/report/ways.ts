@@ -2,7 +2,7 @@
 import { LOCAL_PAGE } from '../../files/link.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { conformCommand, harmSearchOf } from './inquiry.ts';
+import { conformCommand, harmSearchOf, realText } from './inquiry.ts';
 import { linkOf } from './problems.ts';
 import type { FailureRecord } from './record.ts';
 import { remedyCommand } from './remedyRows.ts';
@@ -23,6 +23,7 @@ export function waysOf(
 ): readonly Way[] {
   const { shortest, repeat, explain, view, shrink, replay } = failure.commands ?? {};
   const remedy = remedyCommand(failure, context);
+  const conform = conformCommand(failure);
   const isHarmOpen = harmSearchOf(failure) !== null;
   const labelled = (ways: readonly (readonly [RowName, string | null | undefined])[]): readonly Way[] =>
     ways.flatMap(([name, typed]) =>
@@ -34,7 +35,7 @@ export function waysOf(
     ['repeat', remedy === null ? repeat : null],
     ['findHarm', isHarmOpen ? shrink : null],
     ['explain', hasTimeline ? null : explain],
-    ['real', conformCommand(failure)],
+    ['real', conform],
     ['view', view],
     ['shrink', isHarmOpen ? null : shrink],
     ['replay', replay],
@@ -42,6 +43,7 @@ export function waysOf(
   return [
     ...commands.slice(0, COMMANDS_MAX),
     ...labelled([
+      ['real', hasTimeline && conform === null ? realText(failure, context) : null],
       ['output', failure.output],
       ['link', linkText(failure, isWhole, context)],
     ]),

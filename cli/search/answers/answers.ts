@@ -94,11 +94,9 @@ function searchingOf({ plan, origin, events, pool, isInterrupted }: Asking, cont
     );
     return saved ? shellWords(['zablab', 'fuzz', saved, ...words]) : null;
   };
-  async function play({ options: asked, runs }: OtherSearch) {
-    // Only the harm counts, and not what clients see at an old leader.
-    const options = { ...asked, skipsOverlaps: true } as const;
-    const { spanFrom } = await subjectOf(options);
-    const setting = { seed, first: 0, runs, forMs: Infinity, options, spanFrom, savesThreads };
+  async function play({ options, runs }: OtherSearch) {
+    const { spanFrom, listed } = await subjectOf(options);
+    const setting = { seed, first: 0, runs, forMs: Infinity, options, spanFrom, listed, savesThreads };
     const tally = await campaign(setting, pool, {
       isInterrupted,
       onProgress: ({ runs: done }) =>

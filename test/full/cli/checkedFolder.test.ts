@@ -64,7 +64,7 @@ it('runs every program and invariant, and lists every other file with the reason
       { file: './runner.test.mjs', reason: 'a test of a test runner' },
     ],
   });
-  expect(err).toContain('\n  ./unmet.yaml:8:5 · zablab run ./unmet.yaml\n');
+  expect(err).toMatch(/^place +\.\/unmet\.yaml:8:5\n[^]*^repeat +zablab run \.\/unmet\.yaml\n/m);
   const junit = readFileSync(join(folder.path, 'reports/j.xml'), 'utf8');
   expect(junit).toContain('skipped="7"');
   expect(junit).toMatch(/line="8".*\n.*\nTo repeat it: zablab run \.\/unmet\.yaml/);

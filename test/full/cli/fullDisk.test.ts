@@ -101,7 +101,7 @@ it('the reports and the results have a failure whose capsule has no folder', asy
   expect(read('j.xml') + read('s.sarif') + read('r.ndjson')).not.toContain('.zsim');
   const report = await withRoom(0, 'report r.ndjson');
   expect(report.out).toMatch(/^3 runs, \d violated propert\w+\n[^]*^repeat /m);
-  expect(report.out).not.toMatch(/^(?:replay|view) /m);
+  expect(report.out).not.toMatch(/^(?:replay|explain|view) /m);
   expect([report.code, report.err]).toEqual([2, expect.stringMatching(DISK_LINE)]);
 }, 120_000);
 

@@ -42,8 +42,13 @@ describe('zablab fuzz, with a failure', () => {
     expect(found.out).not.toMatch(/^setup/m);
     expect(found.out).not.toMatch(/busyMs|privateWrites|bimodal|[{]append/);
     expect(found.out).not.toMatch(/^shrunk|\d+ runs in|digest/m);
-    expect(found.out).toMatch(/\d\.\d{3} s {2}This violates "quorum behind a decision" \(leader/);
-    const lines = found.out.match(/^ +\d+\.\d{3} s {2}(?!✗)/gm) ?? [];
+  });
+
+  it('adds a short timeline with --detail', async () => {
+    const [, out = ''] = (await type([...typed, '--detail'])).out.split(/\n\n(?=✗ )/);
+    expect(found.out).not.toContain('This violates');
+    expect(out).toMatch(/\d\.\d{3} s {2}This violates "quorum behind a decision"/);
+    const lines = out.match(/^ +\d+\.\d{3} s {2}(?!✗)/gm) ?? [];
     expect(lines.length).toBeGreaterThan(2);
     expect(lines.length).toBeLessThanOrEqual(13);
   });
@@ -67,9 +72,7 @@ describe('zablab fuzz, with a failure', () => {
 
   it('fits 80 columns, except for commands and links', () => {
     const wide = found.out.split('\n').filter((line) => widthOf(line) > 80);
-    expect(wide.filter((line) => !/^(repeat|replay|view|real| {4}- [{]) |zablab shrink/.test(line))).toEqual(
-      [],
-    );
+    expect(wide.filter((line) => !/^(repeat|explain|view|find harm| {4}- [{]) /.test(line))).toEqual([]);
   });
 
   it('prints a violated property to standard error at once, and no progress without a terminal', () => {
@@ -93,7 +96,7 @@ describe('zablab fuzz, with a failure', () => {
     // In detail, a single run has its configuration, and the link is whole.
     expect(out.match(/^setup/gm)?.length).toBe(1);
     expect(behind('link', out)).toMatch(/#run=[\w-]+$/);
-    expect(behind('replay', out)).toBe(behind('replay', found.out));
+    expect(behind('explain', out)).toBe(behind('explain', found.out));
   });
 
   it('gives the same results with one worker and with two', async () => {
@@ -168,9 +171,8 @@ describe('a capsule file', () => {
   });
 
   it('contains the same failure as the link', async () => {
-    const path = behind('replay', found.out).split(' ').at(-1) ?? '';
+    const path = behind('explain', found.out).split(' ').at(-1) ?? '';
     const kept = readCapsule(readFileSync(join(folder.path, path), 'utf8'));
-    expect(behind('link', found.out)).toMatch(/^the view command prints the link/);
     const link = (await type(['view', path, '--page', 'http://127.0.0.1:4173/'])).out.trim();
     expect(link).toMatch(/^http:\/\/127\.0\.0\.1:4173\/#run=[\w-]+$/);
     const linked = capsuleFromLink(link.split('#run=')[1] ?? '');
@@ -180,7 +182,7 @@ describe('a capsule file', () => {
   });
 
   it('breaks the same property when replayed', async () => {
-    const path = behind('replay', found.out).split(' ').at(-1) ?? '';
+    const path = behind('explain', found.out).split(' ').at(-1) ?? '';
     const { code, out, err } = await type(['replay', path]);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect(out).toMatch(/✓ violated as recorded: /);
@@ -190,7 +192,7 @@ describe('a capsule file', () => {
   });
 
   it('exits with 1 when replayed if it no longer breaks', async () => {
-    const path = behind('replay', found.out).split(' ').at(-1) ?? '';
+    const path = behind('explain', found.out).split(' ').at(-1) ?? '';
     const text = readFileSync(join(folder.path, path), 'utf8');
     writeFileSync(
       join(folder.path, 'fixed.zsim'),
@@ -204,7 +206,7 @@ describe('a capsule file', () => {
   });
 
   it('can be explained', async () => {
-    const path = behind('replay', found.out).split(' ').at(-1) ?? '';
+    const path = behind('explain', found.out).split(' ').at(-1) ?? '';
     const { code, out } = await type(['explain', path]);
     expect(code).toBe(0);
     expect(out).toMatch(/^property +"quorum behind a decision" is violated at /m);
@@ -249,7 +251,7 @@ function otherSeed(name: string): void {
 }
 
 describe('a capsule as a story', () => {
-  const capsule = (): string => behind('replay', found.out).split(' ').at(-1) ?? '';
+  const capsule = (): string => behind('explain', found.out).split(' ').at(-1) ?? '';
 
   it('can be run: the recorded property breaks', async () => {
     const { code, out, err } = await type(['run', capsule()]);

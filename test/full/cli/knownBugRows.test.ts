@@ -86,7 +86,7 @@ it.each([
     const { code, out } = await typed(`fuzz loses.yaml --runs 1 ${option}`);
     expect(code).toBe(1);
     expect(out.slice(out.indexOf('✗'))).toMatch(
-      /^✗ Your story fails as it is written · Lost write[^]*\nbug +deleted-log-stays-open/,
+      /^✗ Your story fails as it is written · Lost write[^]*\ncause +bug deleted-log-stays-open/,
     );
     expect(out).toMatch(more);
   },
@@ -94,7 +94,7 @@ it.each([
 
 it('the known bug that violates a claim is named, and can be accepted', async () => {
   const { out } = await typed('fuzz claim.mjs --only 21');
-  expect(out).toMatch(/^bug +ZOOKEEPER-4882[^]*accept: \['ZOOKEEPER-4882'\]/m);
+  expect(out).toMatch(/^cause +bug ZOOKEEPER-4882[^]*accept: \['ZOOKEEPER-4882'\]/m);
   expect((await typed('fuzz claim.mjs --only 21 --accept ZOOKEEPER-4882')).code).toBe(0);
 });
 

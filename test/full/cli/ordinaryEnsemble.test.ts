@@ -205,7 +205,7 @@ steps:
     bugs: 'fixed',
   });
   expect(mistake?.text).toMatch(
-    /\(loseDisk\)\. This is not a bug\.\nRemedy: Set db\.autocreate to false.* Price: .*waits for its operator/,
+    /\(loseDisk\)\. This is not a bug\.\nSet db\.autocreate to false.* Price: .*waits for its operator/,
   );
 });
 

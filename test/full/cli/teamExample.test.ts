@@ -36,8 +36,9 @@ it.each(['checks/site-loss.yaml', 'rollout.yaml', '.github/workflows/zookeeper.y
   },
 );
 
-/** The argument stands between the harm and its cause. */
-const withoutArgument = (out: string): string => out.replace(/^why .*\n(?: {5}.*\n)*/m, '');
+/** The property and the argument stand between the harm and its cause. */
+const withoutArgument = (out: string): string =>
+  out.replace(/^(?:property|place|why) .*\n(?: {5}.*\n)*/gm, '');
 
 it('names forceSync in its first five lines besides the argument', async () => {
   const { code, out } = await checked((text) => `${text}forceSync=no\n`);
@@ -82,7 +83,10 @@ it('accepts a story that fails as it is written only by the name of its bug', as
 steps: [{ at: 0s, start: all }, { at: 3s, write: { path: /a, value: x } }, { at: 5s, restart: all, release: 3.6.4 }]`;
   const accepting = (bugs: string) => checked(String, ['own.yaml', '--fuzz', '3', '--accept', bugs], upgrade);
   const { code, out } = await accepting('all');
-  expect([code, out]).toEqual([1, expect.stringMatching(/to the command +--accept all,startsWithSnapshot/)]);
+  expect([code, out]).toEqual([
+    1,
+    expect.stringMatching(/To\s+only\s+hide\s+it,\s+use\s+--accept all,startsWithSnapshot/),
+  ]);
   expect((await accepting('all,startsWithSnapshot')).code).toBe(0);
 });
 

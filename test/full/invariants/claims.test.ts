@@ -185,7 +185,7 @@ describe('in one story', () => {
 
   it('sees a window of time in which nothing happens', () => {
     const inWindow = ({ atMs, writable }: ClaimView): boolean => writable && atMs >= 3_505 && atMs <= 3_520;
-    expect(textOf({ claim: never(inWindow) })).toMatch(/violated at 3\.510 s[^]*3\.510 s {2}This violates/);
+    expect(textOf({ claim: never(inWindow) })).toMatch(/violated at 3\.510 s[^]*3\.510 s: This violates/);
     expect(textOf({ claim: sometimes(inWindow) })).toBe('passed');
   });
 

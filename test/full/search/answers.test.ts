@@ -257,8 +257,9 @@ it('a brief report blames a change of voters without one more search, which --de
   onTestFinished(() => folder.remove());
   const blameWith = async (...flags: string[]) => {
     const words = ['fuzz', 'own.json', '--find', 'split-brain', '--workers', '1', ...flags];
-    return /^blame +(.*)/m.exec((await zablab(words, { directory: folder.path })).out)?.[1];
+    const { out } = await zablab(words, { directory: folder.path });
+    return /^cause +([^]*?)\n\S/m.exec(out)?.[1]?.replaceAll(/\s+/g, ' ');
   };
-  expect(await blameWith()).toBe('your steps: without them, the same faults do no such harm');
-  expect(await blameWith('--detail')).toMatch(/^probably your steps; without them, no such harm found/);
+  expect(await blameWith()).toContain('your steps: without them, the same faults do no such harm');
+  expect(await blameWith('--detail')).toMatch(/ probably your steps; without them, no such harm found/);
 }, 300_000);

@@ -159,7 +159,7 @@ it('a red search prints the option with which it passes, and the pass counts', a
     });
   const red = await fuzz();
   expect(red.code).toBe(1);
-  expect(red.out).toMatch(/Fixed in ZooKeeper 3\.9\.3[^]*--accept ZOOKEEPER-4394\n/);
+  expect(red.out).toMatch(/^remedy +Upgrade: .* fixed in ZooKeeper 3\.9\.3[^]*--accept ZOOKEEPER-4394\n/m);
   expect(JSON.parse((await fuzz('--accept', '4394', '--json')).out)).toMatchObject({
     ok: true,
     checked: [{ acceptedBugs: [{ bugs: ['ZOOKEEPER-4394'], runs: 1 }] }],

@@ -9,5 +9,5 @@ it('the shrinker does not replace a bug by data of an epoch that no quorum has a
   timeout: 300_000,
 }, async () => {
   const { out } = await zablab(['shrink', 'found.json'], { directory: folder.path });
-  expect(out).toMatch(/^bug .*\n(?: .*\n)*property +"history consistency"/m);
+  expect(out).toMatch(/^property +"history consistency"[^]*^cause +bug /m);
 });

@@ -84,11 +84,18 @@ export function bugEventOf(
   const quietFrom = own.findLast(({ kind }) => kind === 'fault')?.event ?? 0;
   const fixedRows = rowsWithFixAfter(quietFrom, late);
   const [first, final] = [firstDifference(own, fixedRows), firstDifference(own, latest.fixedRows)];
-  const isSame = first !== undefined && first.kind === final?.kind && first.node === final.node;
+  const isSame = first !== undefined && final !== undefined && isSameDecision(first, final);
   return isSame && isPreventedAfter(stepTo(beginOrResume(run, parts), quietFrom, false))
     ? { event: first.event, fixedRows }
     : latest;
 }
+
+const OF_VOTES = ['voteCompared', 'voteChanged', 'voteRecorded'];
+
+/** Two servers that compare their votes decide the same question, each from its own side. */
+const isSameDecision = (one: TraceRow, other: TraceRow): boolean =>
+  (one.kind === other.kind && one.node === other.node) ||
+  [one, other].every(({ kind }) => OF_VOTES.includes(kind));
 
 const firstDifference = (own: readonly TraceRow[], fixed: readonly TraceRow[]): TraceRow | undefined =>
   fixed.find(({ kind, node }, at) => kind !== own[at]?.kind || node !== own[at].node);

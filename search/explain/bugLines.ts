@@ -20,8 +20,12 @@ export interface BugLines {
 const HAND_OVER_US = 1_000;
 const EFFECT_LINES_MAX = 10;
 
+/** A server adopts a round in the same words, whether or not it then keeps its candidate. */
+const shownOf = ({ id, params }: Line): object =>
+  id === 'line.roundAdopted' ? { ...params, holds: null } : params;
+
 const isSame = (one: Line, other: Line | undefined): boolean =>
-  one.id === other?.id && equalValues(one.params, other.params);
+  one.id === other?.id && equalValues(shownOf(one), shownOf(other));
 
 const isPacket = ({ id }: Line): boolean => id === 'line.packetSent';
 

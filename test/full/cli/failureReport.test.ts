@@ -32,9 +32,11 @@ it('the parts come in order on one screen, and the story fails again in the same
     new RegExp(
       [
         '^✗ Lost write: /job = seven was answered at 1.016 s, but leader 3 of epoch 2 has no /job',
-        'bug ',
         'property "truncation durability" is violated at 1.428 s',
-        '▶ 3 sends 2 a TRUNC .* Here the bug acts. If the bug were fixed at this moment, this would happen instead: "3 rejects 2',
+        'why ',
+        'cause bug vote-ignores-zxid',
+        'The bug acts at .* 3 sends 2 a TRUNC .* If the bug were fixed at this moment, this would happen instead: "3 rejects 2',
+        'faults 1 in the story: the disk of 3 fails',
         'zablab: 3',
         'start: all.*failDisk: 3.*write:',
         'explain zablab explain lost.yaml',
@@ -60,14 +62,14 @@ it('the mark is where the bug does its harm, not where it first acts', async () 
 
 it('a setting is pointed out if the story does not fail with its default', async () => {
   const { out } = await zablab(['explain', 'child-lost-in-replay', '--set', 'cnxTimeout=4000'], { columns });
-  expect(out).toMatch(/^needs +snapCount = 8 \(default: 100000\)\n\n/m);
+  expect(out).toMatch(/^needs +snapCount = 8 \(default: 100000\)\n(?! )/m);
 });
 
 it('without a harm, the damage comes first, and the report says how to look for one', async () => {
-  const { code, out } = await zablab(['run', 'ack-before-sync'], { columns });
+  const { code, out } = await zablab(['explain', 'ack-before-sync'], { columns });
   expect(code).toBe(0);
   expect(unwrapped(out)).toMatch(
-    /✗ Server 1 .* 1\.1 \(the opening of a session\).* to look for one: zablab shrink ack-before-sync/,
+    /✗ Server 1 .* 1\.1 \(the opening of a session\).* find harm zablab shrink ack-before-sync/,
   );
   expect(out.match(/is violated/g)).toHaveLength(1);
 });

@@ -226,7 +226,7 @@ export const ofReplication = {
     sentence:
       'A follower that must truncate its log to a zxid that it has not logged keeps the next transaction, which was never committed.',
     isOpen: true,
-    breaks: ['synchronisation', 'history consistency', 'integrity'],
+    breaks: ['synchronisation', 'history consistency', 'integrity', 'applied is committed'],
   },
   'ZOOKEEPER-1319': {
     title: 'an empty learner counts as up to date',
@@ -361,7 +361,15 @@ export const ofReplication = {
   'deliver-at-proposal': {
     title: 'transactions are applied before they are committed',
     sentence: 'A follower applies a transaction when it is proposed, not when it is committed.',
-    breaks: ['commit', 'history', 'total order', 'agreement', 'no protocol violation', 'contiguity'],
+    breaks: [
+      'commit',
+      'history',
+      'applied is committed',
+      'total order',
+      'agreement',
+      'no protocol violation',
+      'contiguity',
+    ],
   },
   'commit-queue-survives': {
     title: 'old commits are applied in the next role',

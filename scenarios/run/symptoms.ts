@@ -41,6 +41,8 @@ export function symptomsIn(run: ZabRun, effect: string, step: Protected | null =
   const violations = violationsIn(run);
   const first = Math.min(...violations.map(({ event }) => event));
   const own = [step ?? effect, ...violations.flatMap(({ name, event }) => (event === first ? name : []))];
+  // A learner can also have an uncommitted transaction because its synchronisation has not removed it.
+  if (own.includes('applied is committed')) own.push('commit', 'synchronisation');
   // A server that has skipped the last write shows no gap until the next one. So far it only seems to be slow.
   return effect === 'a write reaches every server' ? [...own, 'history', 'synchronisation'] : own;
 }

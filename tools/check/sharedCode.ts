@@ -10,7 +10,7 @@ const JUDGED = /^model\/(?!properties\/|client\/(outcomes|faults)\/|safetySteps\
 
 const HARMLESS = {
   'encodings and hashes': `epochOf counterOf makeZxid zxidAsPair bytesOf textOf snapshotFile byZxid recordOf priorRecord emptyTree statOf
-    changedZnode extended isSameHash toggled plus contentHashOf sessionHash znodeHash isOwnSession`,
+    changedZnode hexOf extended isSameHash toggled plus contentHashOf sessionHash znodeHash isOwnSession`,
   'readers of a field or of the kind of a value': `asServer isStandalone znodesOf queueOf clientsOf connectionsFrom configFilesOn heardUs
     answersUntilTick unacknowledgedSinceUs elapsedMs isInError hasBadAddress isStoppedByDamage isOfClient isLag`,
   'what a release, a setting or a bug switches on': `isOn isAnyInjected isEarlier settingsOf serviceRulesOf stepsOf keepsFiles keepsSessions`,

@@ -32,6 +32,7 @@ import { type Argument, falseStepsOf } from '../argument/step.ts';
 import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
+import { withClientHarm } from './clientHarm.ts';
 import { type Damage, damageOf } from './damage.ts';
 import { harmsInEnglish, isInTurn } from './harmWords.ts';
 import {
@@ -86,6 +87,8 @@ export interface Inquiry {
   readonly faults: readonly string[];
   /** What is wrong with the story, if no bug and no fault of a disk is behind the failure. */
   readonly procedure: Procedure | null;
+  /** Only where the cause is ZooKeeper's design: what an application can do. */
+  readonly remedy?: Required<LocalText>;
   readonly needs: readonly NeededSetting[];
   /** A replay has reached its limit of events, so a bug or a setting may be missing. */
   readonly budgetRanOut: boolean;
@@ -171,7 +174,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const whole = withViolations(argument, failure, { scenario, retraced, begin });
   const isOfDisks = wrongStep === null && areDisksAlone(verbs, failure, retraced, { ofHarms: ofData, whole });
   const damage = damageOf(scenario, failure, retraced);
-  return {
+  const inquiry: Inquiry = {
     harms: seen?.map(toldHarm) ?? null,
     seen: seen ?? [],
     argument: whole,
@@ -199,6 +202,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       begin,
     }),
   };
+  return withClientHarm(inquiry, scenario, failure);
 }
 
 /** Where the bug that is named first acts; if its fix alone does not help, where any of them does. */

@@ -119,7 +119,9 @@ async function compare(page: NonNullable<ReturnType<typeof displayed>>, word: st
     expect(action).toBe(/takes no action|next step/.test(text) ? '' : spelledOut(text));
     expect(warning).toMatch(/With the fix|If the bug were fixed|acts.*\.$/);
   }
-  for (const fix of page.steps.flatMap(({ warning }) => /(?:With the fix[^,]|If the bug were fixed).*/.exec(warning) ?? []))
+  for (const fix of page.steps.flatMap(
+    ({ warning }) => /(?:With the fix[^,]|If the bug were fixed).*/.exec(warning) ?? [],
+  ))
     expect(causes.map(({ text }) => spelledOut(text)).join()).toContain(fix);
   for (const { action, warning, chinese, heard, verdict } of page.steps) {
     expect(`${action} ${warning} ${chinese.join()}`).not.toMatch(/\d [←→] \d|undefined|NaN|This violates/);

@@ -10,7 +10,7 @@ import { noteworthyIn } from '../guided/abstractStates.ts';
 import { Branch, type Point } from '../guided/branch.ts';
 import { type Look, lookAt } from './likeness.ts';
 import { type NextFault, nextFaults } from './nextFaults.ts';
-import { lastingMsFor, restUsOf, SECOND_US, writeAtLeaders } from './tries.ts';
+import { hasRecovered, lastingMsFor, restUsOf, SECOND_US, writeAtLeaders } from './tries.ts';
 
 interface Moment {
   readonly point: Point;
@@ -50,7 +50,8 @@ export class OneMoreFault {
     const moments: Moment[] = [];
     const note = (branch: Branch, isInWrite: boolean): void => {
       const look = lookAt(branch, String);
-      const key = [isInWrite, branch.run.stepsLeft.length, branch.run.breachCount, ...look.marks].join(';');
+      const stepsDone = this.frame.stepsMs.filter((ms) => ms * 1_000 <= branch.run.world.nowUs).length;
+      const key = [isInWrite, stepsDone, ...look.marks].join(';');
       if (!this.seen.has(key)) moments.push({ point: branch.point(), look, isInWrite });
       this.seen.add(key);
     };
@@ -87,7 +88,8 @@ export class OneMoreFault {
     const atMs = Math.ceil((from.run.world.nowUs + 1) / 1_000);
     branch.act(() => (action ? endingIn(this.frame, action, atMs, lastingMsFor(rests, this.restUs)) : []));
     if (branch.depth === from.depth) return branch;
-    this.playFor(branch, this.restUs);
+    for (let left = this.restUs; left > 0 && !hasRecovered(branch); left -= SECOND_US)
+      this.playFor(branch, SECOND_US);
     // Two servers are compared once they have applied the same transaction.
     if (writeAtLeaders(branch, 1)) this.playFor(branch, 2 * SECOND_US);
     return branch;

@@ -14,7 +14,15 @@ import { actionIn, stepOf, verbOf } from '../../scenarios/story/parts.ts';
 import type { Listed } from '../subject.ts';
 import { type Look, lookAt, rolesIn } from './likeness.ts';
 import { nextFaults } from './nextFaults.ts';
-import { isPastHelp, lastingMsFor, restUsOf, ROOTS, SECOND_US, writeAtLeaders } from './tries.ts';
+import {
+  hasRecovered,
+  isPastHelp,
+  lastingMsFor,
+  restUsOf,
+  ROOTS,
+  SECOND_US,
+  writeAtLeaders,
+} from './tries.ts';
 import { SERVICE_WATCHES } from '../../scenarios/run/outages/serviceWatches.ts';
 import { hasExited, stayingOut } from '../../scenarios/run/outages/staysOut.ts';
 import type { ProcessId } from '../../sim/index.ts';
@@ -256,15 +264,6 @@ export class SingleFaults {
     for (const [text, steps] of distinct([...fixed, ...drawn]))
       this.candidates.push({ from, steps, name: second + text + pace });
   }
-}
-
-/** The added fault is over, and each server that runs serves. */
-function hasRecovered({ root, run: { world }, overUs }: Branch): boolean {
-  const serving = servingServers(world.states());
-  return (
-    world.nowUs > overUs + SECOND_US &&
-    root.cast.servers.every((id) => !world.isUp(id) || serving.includes(id))
-  );
 }
 
 /** With a session that is open already, a write is proposed even if the leader has just lost its quorum. */

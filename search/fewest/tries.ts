@@ -1,7 +1,7 @@
 /** What the searches for few faults do alike with each try. */
 import { type Failure, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
-import { writableLeader } from '../../scenarios/run/outages/service.ts';
+import { servingServers, writableLeader } from '../../scenarios/run/outages/service.ts';
 import { playStory } from '../../scenarios/run/play.ts';
 import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import type { AuthoredWrite } from '../../scenarios/story/authored/authoredStep.ts';
@@ -23,6 +23,15 @@ export function restUsOf({ story, timeoutsMs: [syncMs = 0] }: Frame): number {
 
 export const lastingMsFor = (rests: number, restUs: number): number =>
   Math.ceil((rests * restUs) / SECOND_US) * 1_000 || MOMENT_MS;
+
+/** The added fault is over, and each server that runs serves. */
+export function hasRecovered({ root, run: { world }, overUs }: Branch): boolean {
+  const serving = servingServers(world.states());
+  return (
+    world.nowUs > overUs + SECOND_US &&
+    root.cast.servers.every((id) => !world.isUp(id) || serving.includes(id))
+  );
+}
 
 /** An outage that has outlasted its deadline leaves nothing to play. After another harm, a second one may follow. */
 export const isPastHelp = ({ run }: Branch): boolean => harmsIn(run).some(({ name }) => name === 'outage');

@@ -9,6 +9,7 @@ import { causes as whatHappens } from '../../../scenarios/text/narration/zh-CN/f
 
 export function whatOf({ verb, servers }: Pick<AddedCause, 'verb' | 'servers'>): string {
   const who = list(servers, 'zh-CN');
+  if (verb === 'pauseClient') return `客户端 ${who} 被暂停`;
   return Object.hasOwn(whatHappens, verb) ? whatHappens[verb as FaultName](who) : `发生 “${verb} ${who}”`;
 }
 

@@ -113,10 +113,12 @@ function QuorumKey({ lab }: OfLab): JSX.Element {
 /** A figure has its own words on the bug, and its own buttons. */
 function Cause({ lab, summary }: Props): JSX.Element {
   const own = lab.words.value.rooms.museum;
+  const stake = lab.explained.value?.stake;
   const isWhole = !lab.isFigure.value && lab.screen.value !== 'embed';
   return (
     <section class="cause">
       <CauseList lab={lab} />
+      {stake ? <p class="quiet stake">{lab.speech.value.tell(stake)}</p> : null}
       {isWhole ? (
         <p class="act">
           <FixButton lab={lab} />

@@ -5,9 +5,11 @@ import { problemsOf } from '../../apps/diagnose/remedies/problems.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { knownBugBehind } from '../../scenarios/run/knownBug.ts';
 import { list } from '../../scenarios/text/format.ts';
-import type { Language } from '../../scenarios/text/language.ts';
+import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { inEachLanguage } from '../../scenarios/text/translated.ts';
+import { type Argument, falseStepsOf } from '../../search/argument/step.ts';
+import { say as sayOfViolation } from '../../search/argument/violation/scene.ts';
 import { bugNote, wordsIn } from '../../search/damage/damageView.ts';
 import { fixOf, triedFix } from '../../search/damage/fix.ts';
 import { harmWordsIn, inquire, type Inquiry, isBuiltIn, suspectsOf } from '../../search/damage/inquiry.ts';
@@ -52,6 +54,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
   const isOwn = !isBuiltIn(failure) || texts.length === 0;
   // Without an argument, the violation shows best what went wrong before the harm.
   const isFirstSign = !isOwn && argument.length === 0 && seen.every(({ atUs }) => atUs > breach.atUs);
+  const isAboutProgress = falseStepsOf(argument).every((fails) => fails === 'progress');
   const { loop } = explanation;
   const fix = fixOf(scenario, mistake);
   const ends = (language: Language): readonly Cause[] => {
@@ -60,7 +63,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
       loop && at(rowAt(columns, loop.untilUs), loop.fromUs, wordsIn(language).repeats(loop.times));
     const violation = say(damage.headline, language);
     return [
-      ...(argument.length === 0 ? outageUntil(executed, breach.atUs, language) : []),
+      ...(isAboutProgress ? outageUntil(executed, breach.atUs, language) : []),
       ...(turns ? [{ ...turns, kind: 'event' } as const] : []),
       ...(isOwn ? [at(breach.row, breach.atUs, violation)] : []),
       ...(isFirstSign ? [{ ...at(breach.row, breach.atUs, violation), kind: 'event' } as const] : []),
@@ -99,6 +102,7 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
         ? inEachLanguage((language) => harmWordsIn(language).names.outage)
         : null
       : inEachLanguage(titleIn),
+    stake: seen.some(({ name }) => name !== 'outage') ? null : stakeOf(argument),
     named: isOwn ? (isOutage ? ['outage'] : []) : (harms ?? []).map(({ name, title }) => title ?? name),
     findings: [
       ...bugFindings(inquiry).filter(({ row }) => row < columns.length),
@@ -128,6 +132,11 @@ export function explainBreach(executed: ExecutedRun, breach: Breach): Explained 
     needs,
     story: isPasted ? storyToPaste(story, failure).join('\n') : null,
   };
+}
+
+function stakeOf(argument: Argument): LocalText | null {
+  const step = argument.find(({ fails }) => fails !== null);
+  return step?.stake ?? (step?.fails ? sayOfViolation('stake', { fails: step.fails }) : null);
 }
 
 /** An outage is a failure only when it has lasted, but it is dated by its beginning. */

@@ -11,7 +11,7 @@ import { unlessThrown } from '../../sim/data/thrown.ts';
 import { momentOf } from '../trace/moments.ts';
 import type { Cause, Causes } from '../trace/protocol.ts';
 import type { ExecutedRun } from './executeWith.ts';
-import type { Argument, Statement } from '../../search/argument/step.ts';
+import type { Argument, Statement, Step } from '../../search/argument/step.ts';
 import { type Columns, kindAt } from '../trace/columns.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { withFixText } from '../../search/damage/damageView.ts';
@@ -32,8 +32,9 @@ interface Known {
 export function mainCauses(executed: ExecutedRun, { lines, bug, argument = [], ends }: Known): Causes {
   const last = Math.max(0, ...ends('en').map(({ row }) => row));
   const steps = stepsUntil(executed, last);
-  // An argument that ends at a zxid which was given twice does not say why it was.
-  const isArgued = argument.length > 0 && argument.at(-1)?.fails !== 'zxid';
+  // An argument that ends at a zxid which was given twice does not say why it was. That of an outage tells what repeats, and not what began it.
+  const isOpen = ({ fails, stake }: Step): boolean => fails === 'zxid' || (fails === 'progress' && !stake);
+  const isArgued = argument.length > 0 && !argument.some(isOpen);
   const acts = isArgued ? undefined : bug?.acts;
   const kindOf = (line: Line): Cause['kind'] =>
     line.row === acts?.row ? 'bug' : (steps.get(line) ?? 'event');

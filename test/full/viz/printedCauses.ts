@@ -12,7 +12,11 @@ export interface Printed {
   readonly atMs: number;
   readonly report: {
     readonly damage: string;
-    readonly argument: readonly { readonly text: string }[];
+    readonly argument: readonly {
+      readonly text: string;
+      readonly name?: string;
+      readonly stake?: string;
+    }[];
     readonly harms: readonly (Told & { readonly name: string })[];
     readonly causes: readonly (Told & { readonly role: string })[];
   };
@@ -38,7 +42,10 @@ export function expectCausesOf(report: Printed['report'], listed: readonly Cause
     spaced(report.argument.map(({ text }) => text).join('')),
   );
   expect(left.trim()).toBe('');
-  const isArgued = argument.length > 0 && !argument.join().includes('new, higher zxid');
+  const isOpen = report.argument.some(
+    ({ name, stake }) => name === 'zxid' || (name === 'progress' && !stake),
+  );
+  const isArgued = argument.length > 0 && !isOpen;
   expect(textsOf('bug').map((text) => text.replace(/\n.*/, ''))).toEqual(
     causes.filter(({ role }) => role === 'bug' && !isArgued).map(({ text }) => text),
   );

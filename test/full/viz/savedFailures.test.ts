@@ -14,8 +14,8 @@ function causesOf(text: string) {
   const capsule = capsuleOf(scenario, given(playStory(resolveScenario(scenario)).failure));
   const source = { kind: 'capsule', link: capsuleToLink(given(capsule)) } as const;
   const executed = runStory({ source, seed: null, settings: {}, interventions: [] });
-  const { causes, harm } = explainBreach(executed, given(executed.summary.breach));
-  return { causes: causes.en, shownUs: harm && executed.summary.endedAtUs };
+  const { causes, harm, stake } = explainBreach(executed, given(executed.summary.breach));
+  return { causes: causes.en, stake, shownUs: harm && executed.summary.endedAtUs };
 }
 
 it('a saved failure is played up to a harm that comes long after its violation', () => {
@@ -34,7 +34,8 @@ steps:
   - { at: 2s, settle: [1, 2] }
 until: 32s
 `);
-  expect(causes.slice(-3).map(({ kind }) => kind)).toEqual(['event', 'bug', 'harm']);
+  expect(causes.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['event', 'bug', 'broken']));
+  expect(causes.at(-1)?.kind).toBe('harm');
   expect(shownUs).toBeGreaterThanOrEqual(31_200_000);
 });
 
@@ -62,4 +63,34 @@ it('different data has one time in the headline and among the causes', async () 
   const { atMs } = given(report.causes.find(({ text }) => text === 'Different data'));
   const { text } = given(report.harms.find(({ name }) => name === 'different-data'));
   expect(text).toContain(`at ${moment(Math.round(atMs * 1_000))},`);
+});
+
+it('a rule that protects progress says so, and its bug acts where the writes stop', () => {
+  const { causes, stake } = causesOf(`zablab: 3
+ensemble: { servers: 3, variants: [vote-by-id] }
+seed: '13357130'
+bugs: fixed
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 10s, partition: [[2, 3], [1]] }
+  - { at: 20s, restart: 3 }
+until: 395s
+`);
+  expect(stake?.en).toMatch(/^At stake: progress/);
+  expect(causes.map(({ kind }) => kind)).toContain('broken');
+  expect(Math.floor(given(causes.find(({ kind }) => kind === 'bug')).atUs / 1_000_000)).toBe(20);
+});
+
+it('no cause refers to one that comes after it', () => {
+  const { causes } = causesOf(`zablab: 3
+ensemble: { servers: 4, variants: [half-is-a-quorum] }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, partition: [[1, 3], [2, 4]] }
+  - { at: 15s, write: { through: 4, path: /x, value: "1" } }
+until: 16s
+`);
+  const likewise = causes.findIndex(({ text }) => text.startsWith('Likewise'));
+  expect(causes[likewise - 1]?.kind).toBe('broken');
 });

@@ -67,7 +67,7 @@ interface View {
   seats: Seats;
 }
 
-/** The smallest text of the picture, in pixels. */
+/** The smallest text of the picture, in pixels. A projector that is too low for the whole picture gets the usual least. */
 const TEXT_PX = { usual: { least: 12.1, most: 20 }, present: { least: 20.1, most: 30 } } as const;
 
 /** @returns The stage for a box of so many pixels, and the height in pixels that it needs at least. */
@@ -89,7 +89,9 @@ function stageIn(
   // The ring needs more than its least height to be clear.
   while (unit > least / TEXT_SIZE && 1.25 * heightAt(unit) > box.height)
     unit = Math.max(least / TEXT_SIZE, 0.97 * unit);
-  const leastHeight = Math.ceil(heightAt(least / TEXT_SIZE));
+  const leastUnit = TEXT_PX.usual.least / TEXT_SIZE;
+  while (unit > leastUnit && heightAt(unit) > box.height) unit = Math.max(leastUnit, 0.97 * unit);
+  const leastHeight = Math.ceil(heightAt(leastUnit));
   const room = { width: box.width / unit, height: Math.max(box.height, leastHeight) / unit };
   return { stage: stageOf(replay, lab.words.value.rooms.cluster, layers, room), leastHeight };
 }

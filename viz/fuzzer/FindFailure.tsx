@@ -11,7 +11,7 @@ import { Select } from '../parts/Select.tsx';
 import type { Lab, OfLab } from '../state/lab.ts';
 import { hasSearched, startFuzzer } from '../state/panelRequests.ts';
 import { type FoundStory, rules } from '../trace/searching.ts';
-import { current, forget, play, type Prediction, type Search, start, stop } from './searches.ts';
+import { changeRule, current, forget, play, type Prediction, type Search, start, stop } from './searches.ts';
 import './fuzzer.css';
 
 /** What the reader has chosen, and beside which story. */
@@ -41,7 +41,7 @@ function Form({ lab }: OfLab): JSX.Element {
   const injected = lab.replay.value?.summary.variants ?? [];
   const bug = search?.request.bug ?? chosen?.bug ?? injected[0] ?? rules[0].bug;
   const prediction = search?.prediction ?? chosen?.prediction ?? '';
-  const choose = (change: { bug?: string; prediction?: Prediction }): void => {
+  const choose = (change: { prediction?: Prediction }): void => {
     forget();
     choice.value = { source, bug, prediction, ...change };
   };
@@ -63,7 +63,7 @@ function Form({ lab }: OfLab): JSX.Element {
           value={bug}
           among={[...new Set([...rules.map((one) => one.bug), ...injected, bug, ''])]}
           textOf={(name) => names[name] ?? name}
-          set={(name) => choose({ bug: name, prediction: '' })}
+          set={(name) => (choice.value = { source: changeRule(lab, name), bug: name, prediction: '' })}
         />
       </label>
       {search === null && bug !== '' ? (

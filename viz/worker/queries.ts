@@ -20,6 +20,8 @@ export const answerers: Answerers = {
       : (await import('./openFile.ts')).openCase(asked.link, asked.name),
   exercise: async ({ name, changes }) =>
     (await import('../../scenarios/run/markExercise.ts')).conditionsMet(name, changes, changes.source),
+  differences: async ({ name, changes }) =>
+    (await import('../../scenarios/run/differenceCount.ts')).differenceCount(name, changes, changes.source),
   story: async ({ request, shown }) => (await import('./savedStory.ts')).savedStory(request, shown),
   inspected: async (asked, executed) => {
     const { inspect } = await import('./inspect/inspect.ts');

@@ -19,6 +19,7 @@ async function report(lab: Lab, outcome: OpenResult, name: string): Promise<void
   const language = lab.language.peek();
   const own = (await loadSpeech(language, true)).words.rooms.files;
   if (outcome.kind === 'unreadable') lab.notice.value = own.unreadable({ name });
+  else if (outcome.kind === 'notShown') lab.notice.value = outcome.why;
   else if (outcome.kind === 'wrong') lab.notice.value = await mistakeText(outcome.mistake, language, name);
   else if (outcome.isOtherRun === true) lab.notice.value = own.openedOtherRun({ name });
   else if (!outcome.isLinkable) lab.notice.value = own.openedInMemory({ name });

@@ -7,6 +7,8 @@ import type { Asked, Mistake } from '../../trace/protocol.ts';
 export type OpenResult =
   | { readonly kind: 'opened'; readonly isLinkable: boolean; readonly isOtherRun?: boolean }
   | { readonly kind: 'wrong'; readonly mistake: Mistake }
+  /** Its run was refused, or the code for it could not be loaded. */
+  | { readonly kind: 'notShown'; readonly why: string | null }
   | { readonly kind: 'unreadable' };
 
 /** What became of the last file. */
@@ -30,6 +32,8 @@ export async function open(
   notice.value = words.peek().computing;
   const reply = await act.query('opened', asked);
   notice.value = null;
+  if ('mistake' in reply && reply.isNotLoaded === true)
+    return { kind: 'notShown', why: words.peek().notLoaded };
   // No mistake: a folder, or a file that has gone meanwhile.
   if ('mistake' in reply)
     return reply.mistake === null ? { kind: 'unreadable' } : { kind: 'wrong', mistake: reply.mistake };
@@ -45,5 +49,6 @@ export async function open(
     act.setView('run');
     act.ask({ source, seed: null, settings: {}, interventions: [] });
   });
+  if ((await act.outcome()) === null) return { kind: 'notShown', why: notice.peek() };
   return { kind: 'opened', isLinkable, isOtherRun };
 }

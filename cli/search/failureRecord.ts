@@ -89,7 +89,9 @@ export async function failureOf(found: Found, wording: Wording, context: Context
     continuations,
     sought: group.first.harm,
   };
-  const remedy = (procedure ?? faults[0]) && (await import('./storyRemedy.ts')).remedyFor(exhibit.story);
+  const remedy =
+    examined.remedy ??
+    ((procedure ?? faults[0]) && (await import('./storyRemedy.ts')).remedyFor(exhibit.story));
   return {
     ...brief,
     atUs: exhibit.failure.atUs,

@@ -22,6 +22,7 @@ import { knownBugTexts } from '../releaseText.ts';
 import { argumentEntry, argumentRecord } from './argument.ts';
 import { causesOf } from './causes.ts';
 import type { FailureRecord, InquiryRecord } from './record.ts';
+import { isOfClients } from '../../../scenarios/run/harm/ofClients.ts';
 import { recordMessage } from './texts.ts';
 import { fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 
@@ -70,7 +71,7 @@ export function inquiryPart(
   return {
     inquiry: {
       harms,
-      damage: isBuiltIn(failure) ? damage.headline : null,
+      damage: isBuiltIn(failure) || isOfClients(failure) ? damage.headline : null,
       mistake,
       ...(argument.length > 0 && { argument: argumentRecord(argument) }),
       ...(goesAwayWithout.length > 0 && { goesAwayWithout }),

@@ -143,8 +143,8 @@ it.each([
 ])('names the cause of a missed expectation: case %#', async (ensemble, steps, expected, cause) => {
   const story = `ensemble: { ${ensemble} }\nsteps: [{ at: 0s, start: all }, ${steps}]\nexpect: [{ ${expected} }]`;
   const { out } = await checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'all'], story);
-  expect(out.split('\n').slice(0, 6).join(' ').replaceAll(/\s+/g, ' ')).toContain(cause);
-  expect(out).not.toContain('more failure');
+  expect(withoutArgument(out).split('\n').slice(0, 6).join(' ').replaceAll(/\s+/g, ' ')).toContain(cause);
+  expect(out.match(/^✗ /gm)).toHaveLength(1);
 });
 
 it('does not print files with different settings as one', async () => {

@@ -1,6 +1,7 @@
 /** Each command prints one report of a failure: in one order, each row once, within 40 lines, and with at most three commands. */
 import { afterAll, describe, expect, it } from 'vitest';
 import { resolveScenario } from '../../api/runs.ts';
+import { shrinkMessage } from '../../cli/commands/shrink/texts.ts';
 import { inquiryPart } from '../../cli/output/report/inquiry.ts';
 import type { FailureRecord } from '../../cli/output/report/record.ts';
 import { failureLines } from '../../cli/output/report/text.ts';
@@ -145,6 +146,12 @@ describe('a record', () => {
     };
     expect(reportOf(record).includes('zablab conform')).toBe(isOffered);
   });
+});
+
+it('a story that has grown is not said to be shrunk from fewer steps', () => {
+  const sizes = { before: 3, after: 8, attempts: 40, eventsBefore: 100, eventsAfter: 300, hasHarm: true };
+  const text = contextIn('en').text(shrinkMessage('shrink.done', sizes));
+  expect(text).toMatch(/^to 8 steps .* only 3 steps, but this one goes on until it does harm$/);
 });
 
 describe('the commands', () => {

@@ -96,7 +96,7 @@ describe('zablab fuzz, with a failure', () => {
     // In detail, a single run has its configuration, and the link is whole.
     expect(out.match(/^setup/gm)?.length).toBe(1);
     expect(behind('link', out)).toMatch(/#run=[\w-]+$/);
-    expect(behind('explain', out)).toBe(behind('explain', found.out));
+    expect(behind('view', out)).toBe(behind('explain', found.out).replace(' explain ', ' view '));
   });
 
   it('gives the same results with one worker and with two', async () => {
@@ -226,7 +226,7 @@ describe('explain and shrink', () => {
     const { code, out } = await type(['shrink', 'half-is-a-quorum', '--out', 'short.yaml']);
     expect(code).toBe(0);
     expect(out).toMatch(/^ {4}- \{ at: /m);
-    expect(out).toMatch(/from \d+ steps to \d/);
+    expect(out).toMatch(/^shrunk +to 3 steps .*\s+but this one goes on until it does harm/m);
     const { scenario } = readStory(readFileSync(join(folder.path, 'short.yaml'), 'utf8'));
     expect(scenario.breaks?.length).toBeGreaterThan(0);
     expect((await type(['explain', 'short.yaml'])).code).toBe(0);

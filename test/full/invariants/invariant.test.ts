@@ -202,10 +202,7 @@ describe('a canary', () => {
     ['only other failures', { violated: true, program: () => expect.fail('before any request') }],
     ['held', { violated: 'NONODE', program: setUp }],
     ['expected the failure "/NODEEXISTS/"', { violated: /NODEEXISTS/, program: setUp }],
-    [
-      "write `violated: 'proposals are synced before their ACK'`",
-      { violated: true, story: buggy, claim: noObserver },
-    ],
+    ['Add the faults that the bug needs', { violated: true, story: buggy, claim: noObserver }],
     ['held', { violated: 'proposals are synced before their ACK', story: buggy, claim: noObserver }],
     ['refused with NONODE', { violated: true, story: refused, claim: always(({ atMs }) => atMs < 2_000) }],
   ])('%s: %#', async (text, options) => {

@@ -219,11 +219,11 @@ it('one fault loses a write without forceSync, and the command of the precaution
     (await typed(`${answers.precaution.tried[0].search.command.replace('zablab ', '')} --workers 1`)).code,
   ).toBe(0);
   const line = 'fuzz own.yaml --find lost-write --faults powerOff --workers 1';
-  const method = /^shrunk|seeds 1 to 10|in \d+ runs/gm;
+  const method = /^shrunk|seeds\s+1\s+to\s+10|in\s+\d+\s+runs/gm;
   const { out } = await typed(line);
   expect(out).toMatch(/^faults +.*\nheals +no: .*^remedy +forceSync=yes: no such harm in this story/ms);
-  expect(out).toMatch(/Other faults were not\s+tried/);
-  const [, further = ''] = /^ +zablab (fuzz \S+-precaution\S*\.yaml .*)/m.exec(out) ?? [];
+  expect(out).toMatch(/Other\s+faults\s+were\s+not\s+tried/);
+  const [, further = ''] = /^try +zablab (fuzz \S+-precaution\S*\.yaml .*)/m.exec(out) ?? [];
   expect(further).toContain('--find lost-write');
   expect((await typed(`${further} --runs 2 --workers 1`.replace(/--runs \d+ /, ''))).code).toBe(0);
   expect(out.match(method)).toBeNull();

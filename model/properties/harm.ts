@@ -19,4 +19,4 @@ export type DamageSentence = string | ((facts: Facts) => string);
 
 export const place = (p: Facts, key: string): string =>
   p.has(key) ? `directly after {${key}:zxid}` : 'as the first transaction';
-export const twoPayloads = 'Server {server} has a second transaction with the zxid {zxid}: {txns}';
+export const twoPayloads = 'Server {server} has a second, different transaction with the zxid {zxid}';

@@ -62,7 +62,7 @@ export const historyConsistency = {
     if (!p.has('zxid')) return 'Server {server} has another history than its leader, {leader}';
     if (p.values['server'] === p.values['leader'])
       return 'Leader {server} has {entry} in its log, but not in the history that it sends';
-    return `Server {server} has {entry} in its ${isLog ? 'log' : 'tree'} at a position where the history of its leader, {leader}, does not have it`;
+    return `Server {server} has {entry} in its ${isLog ? 'log' : 'tree'} at a position where the history of its leader, {leader}, ${p.has('expected') ? 'has {expected:zxid}' : 'does not have it'}`;
   },
   guards: synchronizationGuards,
   check: check<Ghost>({

@@ -1,6 +1,7 @@
 /** What a restart would find on a disk at this moment, by the files alone. */
+import { listsOf } from '../../sim/disk/entries.ts';
 import type { DiskContents, ProcessId, ProcessStates } from '../../sim/index.ts';
-import type { StoredRecord } from '../server/database/database.ts';
+import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';
 import { newestSnapshotOn } from './reference/snapshots.ts';
@@ -14,6 +15,12 @@ interface Shortfall {
 /** A start reads only the records after the zxid of its snapshot. One that marks the start of an epoch stands for no transaction. */
 export const hidesRecords = (snapshot: Zxid, last: Zxid): boolean =>
   last < snapshot && counterOf(snapshot) > 0;
+
+/** Tuned: nearly each snapshot has all up to its zxid, and so takes nothing away. Finding the newest one would read all files. */
+export function isLastFileWhole({ files }: DiskContents<unknown>): boolean {
+  const file = listsOf(files).values.at(-1) as Partial<Snapshot> | undefined;
+  return file?.zxid === undefined || file.zxid <= (file.tree?.history.last()?.zxid ?? 0);
+}
 
 function shortfallOn(disk: DiskContents<unknown>, acked: Zxid): Shortfall | null {
   const snapshot = newestSnapshotOn(disk);

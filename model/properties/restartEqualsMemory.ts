@@ -9,7 +9,7 @@ import { type Chain, commonLength, indexInChain, isForgottenLink, isSameRecord, 
 import { COMMITTING } from './committed.ts';
 import { isNext } from './contiguity.ts';
 import { type Course, course } from './course.ts';
-import { hidesRecords, shortfallOf } from './loadable.ts';
+import { hidesRecords, isLastFileWhole, shortfallOf } from './loadable.ts';
 import { unlikeDisk } from './memoryAndDisk.ts';
 import { wasBefore } from './proposals.ts';
 import { treeOf } from './sequences.ts';
@@ -83,6 +83,9 @@ export const restartEqualsMemory = {
           return isAckHidden(diskOf(ghost, process)) ? lookAtFiles(ghost, process, row, states) : null;
         // Only these take something from a disk, or hide a part of its log.
         case 'input save':
+          return isLastFileWhole(states.diskOf(process).contents)
+            ? null
+            : lookAtFiles(ghost, process, row, states);
         case 'input truncate':
         case 'input remove':
           return lookAtFiles(ghost, process, row, states);

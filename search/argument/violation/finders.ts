@@ -23,6 +23,7 @@ import {
   snapshot,
   synchronisation,
   unacknowledged,
+  unappliedLog,
   way,
 } from './ofTransactions.ts';
 import type { Finder } from './scene.ts';
@@ -60,7 +61,7 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   [['leftOver'], [way('synced', 'expected'), synchronisation]],
   [['history is synced before the ACK of NEWLEADER'], [way('synced', 'zxid'), synchronisation]],
   [['history is applied before serving'], [way('applied', 'zxid'), synchronisation]],
-  [['history consistency'], [misplaced('logged')]],
+  [['history consistency'], [unappliedLog, misplaced('logged')]],
   [['restart preserves acknowledged state'], [snapshot, lastStart, misplaced('logged')]],
   [
     ['restart preserves acknowledged state: unloadable'],
@@ -68,7 +69,7 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   ],
   [['applied is committed'], [way(undefined, 'zxid'), acks]],
   [['applied is committed: serves'], [way(undefined, 'zxid'), synchronisation]],
-  [['hidesLog'], [way('applied', 'expected'), lastValue('zxid')]],
+  [['hidesLog'], [unappliedLog, way(undefined, 'expected'), lastValue('zxid')]],
   [['ack'], [acks, input]],
   [
     ['commit', 'committed is on a quorum of disks'],

@@ -150,10 +150,13 @@ export const session: Finder = (scene) => {
     const message = row.kind === 'deliver' && row.node === server ? messageIn(row) : null;
     return message?.type === 'ping' && message.touched?.some(([touched]) => touched === id) === true;
   });
+  const isWithheld = breach.length > 0 && report === undefined;
   const expiry = past.last('sessionExpired', server, lastRowOf(scene), ({ data }) => data.session === id);
   return [
     clue('pinged', { row: ping }, ping),
-    ...(ping.node === server ? [] : [clue('reported', { leader: server, row: report })]),
+    ...(ping.node === server
+      ? []
+      : [{ ...clue('reported', { leader: server, row: report }), ...(isWithheld && { blames: ping.node }) }]),
     ...(breach.length > 0 ? [] : [clue('expiry', { leader: server, row: expiry })]),
   ];
 };

@@ -74,6 +74,41 @@ function unreceived(scene: Scene, server: ProcessId, record: LogRecord): readonl
   ];
 }
 
+function commitWithheld({ past, rows }: Scene, server: ProcessId, record: LogRecord): readonly Clue[] {
+  const row = past.all('committed').findLast(({ data }) => data.zxid === record.zxid);
+  if (row === undefined) return [];
+  const sends = rows
+    .slice(row.i)
+    .filter((sent) => sent.kind === 'send' && zxidIn(messageIn(sent)) === record.zxid);
+  const receivers = [
+    ...new Set(sends.filter((sent) => messageIn(sent).type !== 'proposal').map(({ peer }) => peer)),
+  ];
+  return receivers.includes(server)
+    ? []
+    : [{ ...clue('commitWithheld', { row, server, record, receivers }, row), blames: row.node }];
+}
+
+/** A synchronisation has no part in what is proposed after it. */
+function withSync(scene: Scene, zxid: number | undefined, goal?: Goal): readonly Clue[] {
+  const { past, server } = scene;
+  const proposed = past.all('proposed').findLast(({ data }) => data.record.zxid === zxid);
+  const isLater = (proposed?.i ?? 0) > (lastSyncOf(scene, server)?.i ?? 0);
+  return [...wayOf(scene, server, zxid, goal), ...(isLater ? [] : syncClue(scene, server))];
+}
+
+/** A server must apply the rest of its log before it votes: as it starts, or as it leaves a role. */
+export const unappliedLog: Finder = (scene) => {
+  const { past, server, values } = scene;
+  const zxid = numberIn(values, 'leader' in values ? 'zxid' : 'expected');
+  const record = recordWith(scene, zxid);
+  const row = past.last('stateChanged', server, lastRowOf(scene), ({ data }) => data.to === 'LOOKING');
+  const frame = row && frameOf(scene, server) && past.after(server, row.i);
+  if ((values['leader'] ?? server) !== server || !record || !row || !frame || inTree(frame, record))
+    return [];
+  const isStart = row.data.from === null;
+  return inLog(frame, record) ? [clue('unapplied', { row, record, isStart }, row)] : [];
+};
+
 /** @param goal - What the server should have done with the transaction; undefined if it has done too much. */
 export function wayOf(
   scene: Scene,
@@ -93,7 +128,12 @@ export function wayOf(
   const shown = stages.slice(-STAGES_MAX);
   const params = { server, record, stages: shown, lacks: loss.length > 0 ? undefined : lacks, hasCommit };
   const way = shown.length === 0 ? [] : [clue('way', params, ...shown.map(({ row }) => row))];
-  if (stages.some(({ packet }) => packet !== 'COMMIT') || loss.length > 0) return [...way, ...loss];
+  if (stages.some(({ packet }) => packet !== 'COMMIT') || loss.length > 0)
+    return [
+      ...way,
+      ...loss,
+      ...(lacks === 'applied' && !hasCommit ? commitWithheld(scene, server, record) : []),
+    ];
   if (frame === undefined) return way;
   if (!has(frame, record)) return [...unreceived(scene, server, record), ...way];
   const origin = originOf(
@@ -154,23 +194,19 @@ const predecessorOf = (zxid: number): number | undefined =>
 export const misplaced =
   (goal: 'applied' | 'logged'): Finder =>
   (scene) => {
-    const { values, server } = scene;
+    const { values } = scene;
     const zxid = numberIn(values, 'zxid', 'found', 'lastProcessedZxid') ?? Number.POSITIVE_INFINITY;
     const last = numberIn(values, 'after', 'last');
     const named = numberIn(values, 'expected', 'before');
     const isRepeated = last !== undefined && last >= zxid;
     const isExtra = last !== undefined && named !== undefined && last > named;
-    if (isRepeated || isExtra)
-      return [...wayOf(scene, server, isRepeated ? zxid : last), ...syncClue(scene, server)];
+    if (isRepeated || isExtra) return withSync(scene, isRepeated ? zxid : last);
     const skipped =
       (goal === 'applied' ? firstSkipped(scene, zxid) : undefined) ??
       named ??
       (last === undefined ? undefined : predecessorOf(zxid));
     const isSkipped = skipped !== undefined && skipped < zxid;
-    return [
-      ...(isSkipped ? wayOf(scene, server, skipped, goal) : wayOf(scene, server, zxid)),
-      ...syncClue(scene, server),
-    ];
+    return isSkipped ? withSync(scene, skipped, goal) : withSync(scene, zxid);
   };
 
 /** Who has acknowledged a proposal, and whom its leader has counted. */

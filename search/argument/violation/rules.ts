@@ -81,6 +81,7 @@ export const rulesInEnglish = {
   'global primary order': 'A server must apply the transactions of an older epoch first',
   contiguity: 'A server must apply transactions without gaps',
   'no protocol violation': 'Servers must send and process packets in the order of the protocol',
+  'no protocol violation: committedLogGap': 'A server must apply transactions without gaps',
   // Recovery
   'primary integrity': 'A leader must have each transaction that a server has applied in an earlier epoch',
   'leader completeness': 'A leader must have each transaction that an earlier leader has committed',

@@ -104,7 +104,7 @@ export function argumentOfAssertion(scene: Scene, claim: string): Argument {
       ...falseStep(
         scene,
         isClient ? 'clients' : 'progress',
-        isClient ? [sender, unanswered] : [input, sender],
+        isClient ? [sender, (client) => unanswered(client).slice(0, 1)] : [input, sender],
       ),
       text: say('asserts', { claim, row, server: scene.server, isClient }),
       stake: say('stakeOfAssertion', { isClient }),

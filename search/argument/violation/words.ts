@@ -138,6 +138,10 @@ export const english = {
   neverSent: (p: About) => `No leader has sent ${whole(p.record)} to ${p.server}.`,
   sentToOthers: (p: At & About & { receivers: readonly number[] }) =>
     `Leader ${p.row.node} proposed ${whole(p.record)} at ${at(p.row)}, and has ${p.receivers.length === 0 ? 'sent it to no server' : `sent it to ${names(p.receivers)}, but not to ${p.server}`}.`,
+  commitWithheld: (p: At & About & { receivers: readonly number[] }) =>
+    `Leader ${p.row.node} committed ${id(p.record)} at ${at(p.row)}, and has told ${p.receivers.length === 0 ? 'no server' : `${names(p.receivers)}, but not ${p.server}`}.`,
+  unapplied: (p: At & { record: LogRecord; isStart: boolean }) =>
+    `${p.row.node} ${p.isStart ? 'started' : 'left its last role'} at ${at(p.row)} with ${id(p.record)} in its log, and did not apply it.`,
   synchronised: ({ sync, packets }: { sync: Row<'syncDecided'>; packets: readonly string[] }) =>
     `At ${at(sync)}, leader ${sync.node} (last applied: ${zxidAsPair(sync.data.lastProcessedZxid)}) chose ${sync.data.mode} for ${sync.data.learner}, which had reported zxid ${zxidAsPair(sync.data.peerZxid)}${packets.length === 0 ? '' : `, and sent ${packets.join(', ')}`}.`,
   acks: (p: { row: Row<'proposed'>; senders: readonly number[]; counted: readonly number[] }) =>

@@ -3,7 +3,7 @@ import type { Facts } from '../../../../model/properties/harm.ts';
 import type { PropertyTranslations, VariantTranslations } from './translations.ts';
 
 const place = (p: Facts, key: string): string => (p.has(key) ? `紧接在 {${key}:zxid} 之后` : '是第一个事务');
-const twoPayloads = '服务器 {server} 上出现了第二个使用 zxid {zxid} 的事务：{txns}';
+const twoPayloads = '服务器 {server} 上出现了另一个同样使用 zxid {zxid} 的不同事务';
 
 export const properties = {
   integrity: {
@@ -82,7 +82,7 @@ export const properties = {
       if (!p.has('zxid')) return '服务器 {server} 的历史与其领导者 {leader} 不同';
       if (p.values['server'] === p.values['leader'])
         return '领导者 {server} 的日志里有 {entry}，它发出的历史里却没有';
-      return `服务器 {server} 的${isLog ? '日志' : '数据树'}里有 {entry}，其领导者 {leader} 的历史在此处却没有`;
+      return `服务器 {server} 的${isLog ? '日志' : '数据树'}里有 {entry}，其领导者 {leader} 的历史在此处却${p.has('expected') ? '是 {expected:zxid}' : '没有'}`;
     },
   },
   'one transaction per zxid': {

@@ -75,6 +75,7 @@ export const rulesInChinese: Readonly<Record<keyof typeof rulesInEnglish, string
   'global primary order': '服务器必须先应用较旧纪元的事务',
   contiguity: '服务器应用事务时不得有缺口',
   'no protocol violation': '服务器必须按协议规定的顺序发送和处理数据包',
+  'no protocol violation: committedLogGap': '服务器应用事务时不得有缺口',
   'primary integrity': '领导者必须拥有任何服务器在更早纪元应用过的每个事务',
   'leader completeness': '领导者必须拥有先前的领导者提交过的每个事务',
   'nothing answered is lost': '得到应答的写入必须存在于此后的每个领导者上',

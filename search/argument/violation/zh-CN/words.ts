@@ -89,6 +89,10 @@ export const chinese: Translation<typeof english> = {
   neverSent: (p) => `没有任何领导者把 ${whole(p.record)}发给 ${p.server}。`,
   sentToOthers: (p) =>
     `领导者 ${p.row.node} 在 ${at(p.row)} 提出了 ${whole(p.record)}，${p.receivers.length === 0 ? '却没有发给任何服务器' : `发给了 ${names(p.receivers)}，却没有发给 ${p.server}`}。`,
+  commitWithheld: (p) =>
+    `领导者 ${p.row.node} 在 ${at(p.row)} 提交了 ${id(p.record)}，${p.receivers.length === 0 ? '却没有通知任何服务器' : `通知了 ${names(p.receivers)}，却没有通知 ${p.server}`}。`,
+  unapplied: (p) =>
+    `${p.row.node} 在 ${at(p.row)} ${p.isStart ? '启动' : '离开上一个角色'}时，日志里有 ${id(p.record)}，却没有应用它。`,
   synchronised: ({ sync, packets }) =>
     `在 ${at(sync)}，领导者 ${sync.node}（已应用到 ${zxidAsPair(sync.data.lastProcessedZxid)}）为报告了 zxid ${zxidAsPair(sync.data.peerZxid)} 的 ${sync.data.learner} 选择了 ${sync.data.mode}${packets.length === 0 ? '' : `，并发送了 ${packets.join('、')}`}。`,
   acks: (p) =>

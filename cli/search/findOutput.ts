@@ -3,7 +3,10 @@ import { say } from '../../api/message.ts';
 import { badIn } from '../../scenarios/run/account/account.ts';
 import { seedOfCase } from '../../search/fuzz/fuzzCase.ts';
 import { LEADERLESS } from '../../scenarios/run/failure.ts';
-import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import type { GuaranteeName } from '../../search/guarantees/guarantee.ts';
+import type { TableSubject } from '../../search/guarantees/table.ts';
+import { triedText } from '../output/report/guarantees.ts';
+import { soughtBy, tableOf } from './guaranteeTable.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
 import { storyLines } from '../../search/shrink/storyToPaste.ts';
 import { fullName } from '../output/propertyText.ts';
@@ -21,7 +24,7 @@ import { worstLines } from './worstFaults.ts';
 
 /** A search that has not reached its harm. */
 export interface Fruitless extends Pick<Summary, 'runs' | 'unrecoverable' | 'cutShort'> {
-  readonly harm: HarmName;
+  readonly harm: GuaranteeName;
   /** The words after `zablab fuzz` that determine its runs. */
   readonly options: readonly string[];
 }
@@ -77,42 +80,48 @@ export function unrecoveredLines(
   ];
 }
 
-/** @returns What the single faults have done, and what was varied. */
-export function eachFaultTexts(
-  { listed, find: harm, accept }: FuzzSetting,
-  { levels: [level] = [], harmed, guided }: Summary,
+/** @returns What the single faults have varied, and how many of them have no known end. */
+export function variedTexts(
+  { listed, accept }: FuzzSetting,
+  { guided }: Summary,
   context: Context,
 ): readonly string[] {
-  if (listed === undefined || level === undefined || level.tried === 0) return [];
-  const counts = {
-    tried: level.tried,
-    all: listed.faults,
-    harm,
-    loops: guided?.loops ?? 0,
-  };
-  if (harmed !== undefined) return [context.text(guidedMessage('each.found', counts))];
-  return [guidedMessage('each.none', counts), guidedMessage('each.varied', { ...listed, accept })].map(
-    (one) => context.text(one),
-  );
+  return listed === undefined
+    ? []
+    : [context.text(guidedMessage('each.varied', { ...listed, accept, loops: guided?.loops ?? 0 }))];
 }
 
 /** @returns Nothing in other searches. A search for split brain that finds none has an answer of its own. */
 export function notFoundLines(
-  setting: FuzzSetting,
+  { setting, table }: { readonly setting: FuzzSetting; readonly table: TableSubject | null },
   summary: Summary,
   layout: Layout,
   context: Context,
 ): readonly string[] {
-  const { find, listed, drawOptions: options } = setting;
-  const { harmed, runs, overlaps } = summary;
-  const told = eachFaultTexts(setting, summary, context).flatMap((text) => wrap(text, layout.columns));
-  if (listed) return told.length === 0 ? [] : ['', ...told, ...(harmed ? [] : worstLines(summary, layout))];
-  if (find === null || harmed !== undefined || runs === 0) return [];
+  const [find, options] = [soughtBy(setting), setting.drawOptions];
+  const { harmed, last, runs, overlaps } = summary;
+  if (find === null || (harmed ?? last?.broken) !== undefined || runs === 0) return [];
   // The story as it is written has one, although no run with added faults has.
   if (find === 'outage' && badIn(summary.account).some(({ name }) => name === LEADERLESS)) return [];
-  return overlaps === undefined
-    ? paragraphLines([fruitlessItems({ ...summary, harm: find, options }, context)], layout)
-    : [];
+  const isEach = setting.isEachFault === true;
+  const texts = [
+    ...(table === null || setting.listed === undefined
+      ? []
+      : [
+          triedText(
+            tableOf(table, summary, { options, isIncomplete: summary.isInterrupted, breaches: [] }),
+            context,
+          ),
+        ]),
+    ...(isEach ? variedTexts(setting, summary, context) : []),
+  ];
+  return [
+    ...(overlaps === undefined
+      ? paragraphLines([fruitlessItems({ ...summary, harm: find, options }, context)], layout)
+      : []),
+    ...texts.flatMap((text) => wrap(text, layout.columns)),
+    ...(isEach ? worstLines(summary, layout) : []),
+  ];
 }
 
 /** @returns The violations that have not led to the harm. */
@@ -122,7 +131,7 @@ export function besidesLines(
   { columns, paint, isDetailed }: Layout,
   context: Context,
 ): readonly string[] {
-  if ((setting.find === null && !setting.listed) || setting.isChosen === true) return [];
+  if (setting.find === null || setting.isChosen === true) return [];
   const command = (...words: readonly string[]): string =>
     `  ${paint.cyan(oneLine(shellWords(['zablab', 'fuzz', ...setting.drawOptions, ...words])))}`;
   const others = groups

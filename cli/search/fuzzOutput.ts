@@ -24,8 +24,8 @@ import { heldTexts } from '../output/verdicts.ts';
 import { type Summary, verdictsOf, violatedByKnownBugs } from './summary.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
+import { soughtBy } from './guaranteeTable.ts';
 import { guidedMessage } from './guidedTexts.ts';
-import { LEVEL_RUNS } from '../../search/guided/spans.ts';
 
 const NO = '✗';
 const NEUTRAL = '·';
@@ -42,7 +42,8 @@ export function headingLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { profile, file, story, find, bug, release, servers, settings, tickTime } = setting;
+  const { profile, file, story, bug, release, servers, settings, tickTime } = setting;
+  const find = soughtBy(setting);
   const all = [
     find !== null && isDetailed ? context.text(guidedMessage('guided.heading', { harm: find })) : null,
     profile === null ? file : context.text({ id: 'fuzz.profile', params: { profile } }),
@@ -70,10 +71,13 @@ export function headingLines(
   ].flatMap((text) => wrap(text, columns).map((line) => paint.dim(line)));
 }
 
-export function willReport({ find, listed, isChosen }: FuzzSetting, { harmed, groups }: Summary): boolean {
-  const isAimed = (find !== null || listed !== undefined) && isChosen !== true;
+export function willReport({ find, isChosen }: FuzzSetting, { harmed, groups }: Summary): boolean {
+  const isAimed = find !== null && isChosen !== true;
   return harmed !== undefined || (groups.length > 0 && !isAimed);
 }
+
+const hasEndedAtBug = ({ last, harmed }: Summary): boolean =>
+  last !== undefined && (harmed ?? last.broken) === undefined;
 
 /** The evidence of a search without a report, and all that narrows a verdict. */
 export function briefLines(
@@ -104,7 +108,7 @@ export function briefLines(
           [
             ...(isReported ? [] : [context.text(size)]),
             ...(reused.runs > 0 ? [context.text({ id: 'fuzz.reused', params: reused })] : []),
-            ...(summary.last === undefined ? [] : [context.text(guidedMessage('guided.endedAtBug'))]),
+            ...(hasEndedAtBug(summary) ? [context.text(guidedMessage('guided.endedAtBug'))] : []),
           ],
         ],
         [
@@ -145,13 +149,13 @@ function knownViolationTexts({ account }: Summary, context: Context): readonly s
 /** @returns The first line of a search that has passed although some of its runs have failed. */
 export function passedLines(
   { account, runs }: Summary,
-  { file, find, bug, listed }: FuzzSetting,
+  { file, find, bug }: FuzzSetting,
   { columns, paint }: Layout,
   context: Context,
 ): readonly string[] {
   const { length: bugs } = knownBugsIn(account);
   // A search for a harm begins with its own answer.
-  if (bugs === 0 || find !== null || listed) return [];
+  if (bugs === 0 || find !== null) return [];
   const text = context.text(knownMessage('known.passed', { runs, bugs, isOfModel: (file ?? bug) === null }));
   return wrap(`✓ ${text}`, columns, '  ').map(paint.green);
 }
@@ -179,7 +183,7 @@ export function closingLines(
 }
 
 /** The verdict names any other loop. */
-const loopTexts = ({ account }: Summary, { language }: Context): readonly string[] =>
+export const loopTexts = ({ account }: Summary, { language }: Context): readonly string[] =>
   account.flatMap((one) =>
     one.topic === 'loop' && one.outcome === 'missed' && one.isOptional === true
       ? say(one.text, language)
@@ -218,10 +222,9 @@ export function summaryLines(
   // Runs of programs and invariants have no second part.
   const hasRecovery =
     summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 ||
-    (summary.guided !== undefined && !setting.listed) ||
+    (summary.guided !== undefined && setting.isEachFault !== true) ||
     (isOfModel && summary.requests === 0 && summary.runs > 0);
-  const isAtBug = summary.last !== undefined;
-  const ending = isAtBug ? [context.text(guidedMessage('guided.endedAtBug'))] : [];
+  const ending = hasEndedAtBug(summary) ? [context.text(guidedMessage('guided.endedAtBug'))] : [];
   const sizes = [
     ...(runs > 0 || reused.runs === 0 ? [size] : []),
     ...(reused.runs > 0 ? [context.text({ id: 'fuzz.reused', params: reused })] : []),
@@ -233,7 +236,10 @@ export function summaryLines(
     ...table(
       [
         [label('fuzz.runs', context), [...sizes, ...requests, ...perCpuMinute, ...ending]],
-        [context.text(guidedMessage('guided.levels')), setting.listed ? [] : levelTexts(summary, context)],
+        [
+          context.text(guidedMessage('guided.levels')),
+          setting.isEachFault === true ? [] : levelTexts(summary, context),
+        ],
         [label('fuzz.verdicts', context), hasRecovery ? verdictTexts(summary, context) : []],
         [
           label('fuzz.probes', context),
@@ -284,8 +290,7 @@ function verdictTexts(summary: Summary, context: Context): readonly string[] {
       const params = { runs, first, because: say(because, context.language) };
       return `${NEUTRAL} ${context.text({ id: 'fuzz.unrecoverable', params })}`;
     }),
-    ...(summary.guided === undefined ||
-    (summary.levels && summary.runs <= LEVEL_RUNS && summary.guided.loops === 0)
+    ...(summary.guided === undefined || (summary.tried !== undefined && summary.guided.loops === 0)
       ? []
       : [`${NEUTRAL} ${context.text(guidedMessage('guided.runs', summary.guided))}`]),
     ...(cutShort === 0

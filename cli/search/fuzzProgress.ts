@@ -8,12 +8,17 @@ import { probeNames } from '../../search/tally.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { possibleProbes } from './searchedBugs.ts';
 import type { Summary } from './summary.ts';
-import { LEVEL_RUNS } from '../../search/guided/spans.ts';
+import { guaranteeNames } from '../../search/guarantees/guarantee.ts';
+import { isFailing } from '../../search/guarantees/table.ts';
 
 /** Time between two lines without a terminal. */
 const LINE_EVERY_MS = 10_000;
 
+/** The first runs of a search of a story take about this many times as long as a random one. */
+const PLANNED_COST = 7;
+
 type Limits = Pick<FuzzSetting, 'runs' | 'forMs'> | FuzzSetting;
+type SoFar = Pick<Summary, 'runs' | 'events' | 'reached' | 'groups' | 'counterexamples'>;
 type LineMessage = (params: Extract<CliMessage, { id: 'fuzz.progress' }>['params']) => CliMessage;
 
 export class FuzzProgress {
@@ -32,7 +37,7 @@ export class FuzzProgress {
     this.context = context;
   }
 
-  show(done: Pick<Summary, 'runs' | 'events' | 'reached' | 'groups'>, elapsedMs: number): void {
+  show(done: SoFar, elapsedMs: number): void {
     const line = this.line(done, elapsedMs);
     const { stderr } = this.context.io;
     if (stderr.isTTY) this.context.progress.show(line);
@@ -56,12 +61,10 @@ export class FuzzProgress {
     this.context.progress.clear();
   }
 
-  private line(
-    { runs, events, reached, groups }: Pick<Summary, 'runs' | 'events' | 'reached' | 'groups'>,
-    elapsedMs: number,
-  ): string {
+  private line({ runs, events, reached, groups, counterexamples = [] }: SoFar, elapsedMs: number): string {
     const { runs: all } = this.setting;
     const left = this.leftMs(runs, elapsedMs);
+    const failing = counterexamples.filter(({ broken }) => isFailing(broken, guaranteeNames));
     const goals = 'bugs' in this.setting ? possibleProbes(this.setting) : probeNames;
     return this.context.text(
       this.messageOf({
@@ -69,9 +72,12 @@ export class FuzzProgress {
         of: Number.isFinite(all) ? all : null,
         ...ratesOf(runs, events, elapsedMs),
         probes: Object.keys(reached).length,
-        // A search of each single fault does not watch the coverage goals.
+        // A search of a story does not watch the coverage goals.
         allProbes: 'listed' in this.setting ? 0 : goals.length,
-        broken: groups.length,
+        broken: new Set([
+          ...groups.map(({ property }) => property),
+          ...failing.map(({ failure }) => failure.property),
+        ]).size,
         left: left === null ? null : moment(left * 1_000, 0),
       }),
     );
@@ -81,9 +87,9 @@ export class FuzzProgress {
   private leftMs(runs: number, elapsedMs: number): number | null {
     const { runs: all, forMs } = this.setting;
     if (Number.isFinite(forMs)) return Math.max(0, forMs - elapsedMs);
-    // The first runs of a search for a harm are much longer than the others.
-    const isEarly = 'find' in this.setting && this.setting.find !== null && runs < 5 * LEVEL_RUNS;
-    return runs === 0 || (isEarly && !('listed' in this.setting)) ? null : (elapsedMs / runs) * (all - runs);
+    const { plannedRuns = 0 } = ('listed' in this.setting && this.setting.listed) || {};
+    const costOf = (some: number): number => some + (PLANNED_COST - 1) * Math.min(some, plannedRuns);
+    return runs === 0 ? null : (elapsedMs / costOf(runs)) * (costOf(all) - costOf(runs));
   }
 }
 

@@ -8,7 +8,9 @@ import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { type Context, ownVersion } from '../terminal/context.ts';
 import { BUILD } from '../../scenarios/run/version.ts';
 import type { ChunkStore, StoredChunk, TimedChunk } from './campaign.ts';
-import { damageIn, type FailureReport } from './failureReport.ts';
+import type { TableSubject } from '../../search/guarantees/table.ts';
+import { damageIn } from './failureReport.ts';
+import type { Tabled } from './guaranteeTable.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import {
   placeField,
@@ -38,6 +40,7 @@ type Searched = Pick<
   'drawOptions' | 'options' | 'plan' | 'file' | 'objections' | 'story' | 'release' | 'bugs'
 > & {
   readonly positionOf: (path: Path) => Position | null;
+  readonly table?: TableSubject | null;
 };
 
 export class ResultsFile implements ChunkStore {
@@ -57,7 +60,7 @@ export class ResultsFile implements ChunkStore {
   /** @throws InputError if the file cannot be written. */
   constructor(shown: string, searched: Searched, place: Place) {
     const { build } = this;
-    const { drawOptions, options, plan, story, release, bugs, objections = [] } = searched;
+    const { drawOptions, options, plan, story, release, bugs, objections = [], table } = searched;
     this.searched = searched;
     this.shown = shown;
     this.path = resolve(place.directory, shown);
@@ -82,6 +85,7 @@ export class ResultsFile implements ChunkStore {
       bugs,
       plan,
       ...(objections.length > 0 && { objections }),
+      ...(table && { table }),
     };
     this.heading = `${JSON.stringify(line)}\n`;
     if (isFile(this.path)) this.index();
@@ -124,7 +128,8 @@ export class ResultsFile implements ChunkStore {
     });
   }
 
-  addFailure({ group, story, examined, record }: FailureReport, context: Context): void {
+  addFailure({ report, ...inTable }: Pick<Tabled, 'report'> & Partial<Tabled>, context: Context): void {
+    const { group, story, examined, record } = report;
     this.write({
       type: 'failure',
       campaign: this.campaign,
@@ -136,6 +141,7 @@ export class ResultsFile implements ChunkStore {
       replay: record.commands?.replay ?? '',
       link: linkOf(record),
       label: record.label,
+      ...inTable,
       ...(examined && { damage: damageIn(examined, record, context) }),
       ...placeField(record, this.searched.file),
     });

@@ -107,7 +107,8 @@ export async function runSearch(
           throw errorOf(fault);
         stillIdle(summary).filter(waitsForEvent).forEach(sayIdle);
         await unlessInterrupted(async () => {
-          if (plan.listed) worst = { worstFaults: worstFaults(summary, around.origin, context) };
+          if (plan.isEachFault === true)
+            worst = { worstFaults: worstFaults(summary, around.origin, context) };
           await around.onCounted?.({ ...summary, ...worst });
         });
       },
@@ -135,7 +136,7 @@ export async function runSearch(
       await unlessInterrupted(() => completeBugs(subject, plan, reports, isInterrupted));
     const { onAnswer, origin, isDetailed: isExact = false } = around;
     // With `find`, the answers would repeat the search, which has tried each fault.
-    const asked = plan.listed ? { ...plan, find: null } : plan;
+    const asked = plan.isEachFault === true ? { ...plan, find: null } : plan;
     const asking = { plan: asked, origin, events: done.events, pool, isInterrupted, isExact };
     if (onAnswer) await unlessInterrupted(() => addAnswers(reports, { ...asking, onAnswer }, context));
     const account = together(

@@ -6,12 +6,12 @@ import { playStory } from '../../scenarios/run/play.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { changed } from '../../scenarios/story/parts.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { equalValues } from '../../sim/index.ts';
 import { changesLists } from '../fewest/rounds.ts';
 import { knownUs } from '../shrink/moments.ts';
-import { withoutClaims } from '../shrink/shrink.ts';
 import type { EnsembleFacts } from './table.ts';
 import { mayBeDownIn, neededIn } from './tolerance.ts';
 
@@ -41,19 +41,21 @@ export function ensembleFactsOf(story: Scenario): EnsembleFacts {
   };
 }
 
-/** Plays the first starts of the story, which may give the servers their files, and then only these steps. */
+/** Starts the servers, and then plays only these steps. The first starts of the story are kept if they give the servers their files. */
 function startedOnly(
   story: Scenario,
   steps: readonly AuthoredStep[],
   untilUs: number,
   isOver: (run: ZabRun) => boolean,
 ): ZabRun {
-  const starts = story.steps.filter((step) => 'start' in step && knownUs(step) === 0);
-  const short = {
-    ...withoutClaims(story),
-    steps: [...starts, { at: '1ms', start: 'all', optional: true } as const, ...steps],
-    until: duration(untilUs),
-  };
+  const { zablab, ensemble, network, disk, bugs, seed } = story;
+  const own = story.steps.filter((step) => 'start' in step && knownUs(step) === 0);
+  const hasFiles = own.some((step) => 'members' in step || 'zooCfg' in step);
+  const starts = hasFiles ? own : [{ at: '0s', start: 'all' } as const];
+  const short = changed<Scenario>(
+    { zablab, ensemble, steps: [...starts, ...steps] },
+    { network, disk, bugs, seed, until: duration(untilUs) },
+  );
   return playStory(resolveScenario(short), { eventsMax: EVENTS_MAX, isOver, parts: { isUnchecked: true } })
     .run;
 }

@@ -53,8 +53,8 @@ export interface TableSubject {
   /** "ZooKeeper 3.10.0" */
   readonly release: Required<LocalText>;
   readonly ensemble: EnsembleFacts;
-  /** How many there are, within the limits on faults. */
-  readonly singleFaults: number;
+  /** How many there are, within the limits on faults. Null: the search does not list them. */
+  readonly singleFaults: number | null;
   readonly limits: FaultLimits;
   /** The rows: all guarantees, or the one of `--find`. */
   readonly names: readonly GuaranteeName[];
@@ -79,6 +79,7 @@ export interface Row {
 export interface GuaranteeTable extends TableSubject {
   /** The words after `zablab fuzz` that determine the runs. */
   readonly options: readonly string[];
+  readonly runs: number;
   readonly tried: Tried;
   /** Runs that were planned are missing, or have no verdict. */
   readonly isIncomplete: boolean;

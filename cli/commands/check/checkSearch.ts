@@ -4,6 +4,7 @@ import { recordMessage } from '../../output/report/texts.ts';
 import { FailureFolder } from '../../search/failureFolder.ts';
 import { originOf } from '../../search/failureReport.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
+import { tabledSearch, tableSubjectOf } from '../../search/guaranteeTable.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -50,7 +51,9 @@ export function searchCandidate(
       const done = await runSearch(await subjectOf(setting.options), setting, around, context);
       if (done.summary.isInterrupted && badIn(done.summary.account).length === 0 && done.reports.length === 0)
         return null;
-      const record = searchRecord(about, { ...places, setting }, done, context);
+      const subject = await unlessInterrupted(() => tableSubjectOf(setting, context));
+      const tabled = subject && (await tabledSearch(subject, setting, done, context));
+      const record = searchRecord(about, { ...places, setting, tabled }, done, context);
       if (setting.story === null) return record;
       const repaired = context.text(checkMessage('check.repaired', { settings: repairs }));
       if (repairs.length > 0 && !isRed(record))

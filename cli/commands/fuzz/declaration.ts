@@ -27,7 +27,7 @@ export const fuzzCommand = {
   options: searchOptions,
   examples: {
     'zablab fuzz': 'do 1000 runs with all kinds of faults',
-    'zablab fuzz zoo.cfg': 'fuzz the ensemble that your zoo.cfg describes',
+    'zablab fuzz zoo.cfg': 'find the fewest faults that break each guarantee of your ensemble',
     'zablab fuzz upgrade.yaml': 'add random faults to your story',
     'zablab fuzz --do "10s pause leader for 60s"': 'add random faults to this step',
     'zablab fuzz lock.ts': 'fuzz your client program or invariant',
@@ -74,7 +74,7 @@ export const fuzzCommand = {
   ],
   exitCodes: {
     0: 'passed: something was checked, and nothing failed',
-    1: 'a property was violated, or the command of --exec failed under a fault',
+    1: 'a property was violated, a row of the table has ✗, or the command of --exec failed under a fault',
     2: 'invalid input, or the command of --exec fails without faults',
     3: 'no verdict: a step or fault that you asked for took effect in no run, or there was nothing to check',
     130: 'interrupted; zablab reports the results so far and keeps their capsules. A second Ctrl-C stops it at once',

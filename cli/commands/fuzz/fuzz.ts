@@ -1,4 +1,4 @@
-/** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
+/** `zablab fuzz`: runs many random stories. It ends with the table of guarantees, or reports each failure as a short story. */
 import { say } from '../../../api/message.ts';
 import { resolveScenario } from '../../../api/runs.ts';
 import { badIn, type Remark, verdictOf } from '../../../scenarios/run/account/account.ts';
@@ -6,6 +6,7 @@ import type { Language } from '../../../scenarios/text/language.ts';
 import type { Path } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import { describeSwarm } from '../../../search/fuzz/describeSwarm.ts';
+import { isClientGuarantee } from '../../../search/guarantees/guarantee.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { conflict, requireTaken } from '../../arguments/values.ts';
@@ -29,13 +30,13 @@ import {
   willReport,
 } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
-import type { About, Judged, Note, Replays } from '../../output/report/record.ts';
+import type { About, Judged, Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { acceptLines, failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
 import { ReportPrinter } from '../../search/reportPrinter.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
-import { type Block, table } from '../../terminal/table.ts';
+import { table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type WorkerPool, startPool } from '../../search/pool.ts';
@@ -51,7 +52,15 @@ import { continuedSetting } from './continuedSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
 import { fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
-import { type FailureReport, originOf } from '../../search/failureReport.ts';
+import {
+  endsWithTable,
+  failsSearch,
+  soughtBy,
+  tabledSearch,
+  tableSubjectOf,
+} from '../../search/guaranteeTable.ts';
+import { tableEnding } from './tableOutput.ts';
+import { originOf } from '../../search/failureReport.ts';
 import { runSearch, type Searched, type Surroundings } from '../../search/runSearch.ts';
 import type { Summary } from '../../search/summary.ts';
 import { harmWordsIn } from '../../../search/damage/inquiry.ts';
@@ -65,8 +74,9 @@ type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
 /** @returns The story that `run` gives the steps of `--do`; nothing without steps, which searches the model. */
 function storyForSteps(typed: FuzzCommand): string | undefined {
-  if (typed.do === undefined) return undefined;
-  requireTaken(fuzzCommand.options, typed, 'story', (option) => conflict('--do', option));
+  const needing = typed.do ? '--do' : isClientGuarantee(typed.find) && `--find ${typed.find}`;
+  if (needing === false) return undefined;
+  requireTaken(fuzzCommand.options, typed, 'story', (option) => conflict(needing, option));
   return PLAIN_STORY;
 }
 
@@ -113,6 +123,7 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
     kept,
     warnings,
     positionOf,
+    table: tableSubjectOf(setting, context),
     isDetailed: typed.detail === true,
     isJson: typed.json === true,
     isSaving: typed.out !== undefined,
@@ -148,13 +159,14 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
   }
 }
 
-/** Does the runs, and prints each failure as soon as it is shrunk. */
+type Print = (lines: readonly string[]) => void;
+
 async function search(what: Search, isInterrupted: () => boolean, context: Context) {
   const { setting, queue, subject, about, kept, warnings, positionOf, isDetailed, pool, results } = what;
   const { stdout, stderr } = context.io;
   const layout = layoutOf(stdout, context, isDetailed);
   const { columns, paint } = layout;
-  const print = (lines: readonly string[]): void => {
+  const print: Print = (lines) => {
     if (lines.length > 0) stdout.write(`${lines.join('\n')}\n`);
   };
   for (const { sentence } of warnings) stderr.write(`${oneLine(sentence)}\n`);
@@ -164,10 +176,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     ...(results && { chunkRuns: CHUNK_RUNS, store: results }),
     savesThreads: setting.savesThreads && queue === null,
   };
-  const printer = new ReportPrinter(about, layout, context);
-  /** What the runs have shown. It waits for a failure or a missing verdict, so that the first line agrees with the exit code. */
-  let evidence: readonly string[] = [];
-  const isAnswered = (setting.find ?? setting.file) !== null;
+  const reporting = endsWithTable(setting) ? null : reportsAtOnce(what, print, layout, context);
   const around = {
     ...progressOf(setting, about, context),
     origin: originOf(setting, kept),
@@ -177,7 +186,32 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
     keepsFault: true,
     isDetailed: isDetailed || what.isJson,
     onIdle: (sentence: string) => print(wrap(`! ${sentence}`, columns, '  ').map(paint.yellow)),
-    async onCounted(summary: Summary) {
+    ...reporting?.listeners,
+  };
+  const done = await runSearch(subject, plan, around, context).finally(() => reporting?.printer.end());
+  const tabled = what.table && (await tabledSearch(what.table, setting, done, context));
+  for (const failure of tabled?.failures ?? []) results?.addFailure(failure, context);
+  const checked = searchRecord(about, { setting, warnings, positionOf, tabled }, done, context);
+  for (const { sentence } of checked.warnings.slice(warnings.length)) stderr.write(`${oneLine(sentence)}\n`);
+  const notes = results?.hasFailed === false ? [resultsText(results, context)] : [];
+  if (reporting === null)
+    print(tableEnding({ setting, summary: done.summary, checked, notes }, layout, context));
+  else print([...reporting.closing(done, checked), ...notes.flatMap((note) => ['', note])]);
+  return { done, checked };
+}
+
+const resultsText = ({ shown: path }: ResultsFile, context: Context): string =>
+  context.text(fuzzMessage('fuzz.results', { path, command: shellWords(['zablab', 'report', path]) }));
+
+/** A search without a table prints each failure as soon as it is shrunk. */
+function reportsAtOnce(what: Search, print: Print, layout: Layout, context: Context) {
+  const { setting, about, isDetailed, results } = what;
+  const printer = new ReportPrinter(about, layout, context);
+  /** What the runs have shown. It waits for a failure or a missing verdict, so that the first line agrees with the exit code. */
+  let evidence: readonly string[] = [];
+  const isAnswered = (setting.find ?? setting.file) !== null;
+  const listeners: Partial<Surroundings> = {
+    async onCounted(summary) {
       const verdict = verdictOf([...summary.account, ...(setting.objections ?? [])]);
       const lines = await countedLines(what, summary, layout, context);
       const isReportInDetail = isDetailed && setting.find === null && willReport(setting, summary);
@@ -188,34 +222,30 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
         print(lines);
       else evidence = lines;
     },
-    onReport(report: FailureReport) {
-      results?.addFailure(report, context);
+    onReport(report) {
+      if (!failsSearch(report, setting)) return;
+      if (what.table === null) results?.addFailure({ report }, context);
       const { toAccept: _, ...unaccepted } = report.record;
       // Whoever looks for a bug or a harm wants to see it.
-      const record = (setting.bug ?? setting.find) === null ? report.record : unaccepted;
+      const record = (setting.bug ?? soughtBy(setting)) === null ? report.record : unaccepted;
       printer.add(record, isAnswered && (report.examined?.harms?.length ?? 0) > 0);
     },
-    ...(isAnswered && {
-      onAnswer: (replays: Replays | Block) => void ('blame' in replays && printer.onAnswer(replays)),
-    }),
+    ...(isAnswered && { onAnswer: printer.onAnswer }),
   };
-  const done = await runSearch(subject, plan, around, context).finally(() => printer.end());
-  const { summary } = done;
-  const worst = summary.harmed === undefined ? [] : worstLines(summary, layout);
-  if (worst.length > 0) print(['', ...worst]);
-  const checked = searchRecord(about, { setting, warnings, positionOf }, done, context);
-  for (const { sentence } of checked.warnings.slice(warnings.length)) stderr.write(`${oneLine(sentence)}\n`);
-  print(unreportedLines(setting, done, checked, layout, context));
-  print((evidence[0] ?? '') === '' ? evidence : ['', ...evidence]);
-  const notes =
-    willReport(setting, summary) && !isDetailed ? briefLines(summary, setting, layout, context) : [];
-  if (notes.length > 0) print(['', ...notes]);
-  print(closingLines(checked, summary, setting, layout, context));
-  if (results?.hasFailed === false) {
-    const command = shellWords(['zablab', 'report', results.shown]);
-    print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
+  function closing(done: Searched, checked: Judged): readonly string[] {
+    const { summary } = done;
+    const worst = summary.harmed === undefined ? [] : worstLines(summary, layout);
+    const notes =
+      willReport(setting, summary) && !isDetailed ? briefLines(summary, setting, layout, context) : [];
+    return [
+      ...(worst.length === 0 ? [] : ['', ...worst]),
+      ...unreportedLines(setting, done, checked, layout, context),
+      ...((evidence[0] ?? '') === '' ? evidence : ['', ...evidence]),
+      ...(notes.length === 0 ? [] : ['', ...notes]),
+      ...closingLines(checked, summary, setting, layout, context),
+    ];
   }
-  return { done, checked };
+  return { printer, listeners, closing };
 }
 
 /** @returns The failures that have no report, what was missed, and how to accept known bugs. */
@@ -236,12 +266,14 @@ function unreportedLines(
   const needsReason =
     summary.groups.length === 0 ||
     (reports.length === 0 && badIn(summary.account).some(({ isAsWritten }) => isAsWritten));
-  const rest = checked.failures.slice(reports.length).filter((one) => needsReason || !isListed(one));
+  const rest = checked.failures.filter(
+    (one) => one.run === undefined && one.isInTable !== true && (needsReason || !isListed(one)),
+  );
   return [
     ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
     ...(summary.isInterrupted ? [] : missedLines(checked, layout, context)),
     // Whoever looks for a bug or a harm wants to see it.
-    ...((setting.bug ?? setting.find) === null ? acceptLines(checked, layout, context) : []),
+    ...((setting.bug ?? soughtBy(setting)) === null ? acceptLines(checked, layout, context) : []),
   ];
 }
 
@@ -263,13 +295,14 @@ function sourceLines(
 /** @throws InputError about Redis, or about the file of results. */
 async function openPool(
   typed: string | undefined,
-  { queue, setting, positionOf }: Awaited<ReturnType<typeof prepare>>,
+  { queue, setting, positionOf, table: subject }: Awaited<ReturnType<typeof prepare>>,
   context: Context,
 ): Promise<{ readonly pool: WorkerPool; readonly results: ResultsFile | null }> {
   const { directory } = context.io;
   const shown = typed ?? (queue === null ? null : DEFAULT_RESULTS);
   if (shown === DEFAULT_RESULTS) requireNoOtherContent(shown, '--results', ['results'], directory);
-  const results = shown === null ? null : new ResultsFile(shown, { ...setting, positionOf }, context.io);
+  const results =
+    shown === null ? null : new ResultsFile(shown, { ...setting, positionOf, table: subject }, context.io);
   const pool =
     queue === null
       ? startPool(setting.workers)
@@ -291,7 +324,7 @@ function progressOf(setting: FuzzSetting, { shown }: About, context: Context): O
     onProgress: (soFar, elapsedMs) => progress.show(soFar, elapsedMs),
     onBroken({ property, first }) {
       const params = { property: fullName(property, context), run: first.index };
-      if (setting.find !== null || setting.listed) return;
+      if (soughtBy(setting) !== null || setting.listed) return;
       progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
       tellRemark(shown, failureEntry(first.failure), 0, context);
     },
@@ -313,12 +346,12 @@ async function countedLines(what: Search, summary: Summary, layout: Layout, cont
   const swarm = isSetupShown ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
   const setup =
     swarm === undefined ? [] : describeSwarm(swarm).map((part) => `· ${say(part, context.language)}`);
-  const isHarmed = summary.harmed !== undefined;
+  const isHarmed = summary.harmed !== undefined || summary.last?.broken !== undefined;
   return [
     ...table([[context.text({ id: 'fuzz.swarm', params: {} }), setup]], columns, paint),
     ...(isHarmed ? [] : await splitBrainLines(what, summary, layout, context)),
     ...unrecoveredLines(what, summary, layout, context),
-    ...(isHarmed && !isDetailed ? [] : notFoundLines(setting, summary, layout, context)),
+    ...(isHarmed && !isDetailed ? [] : notFoundLines(what, summary, layout, context)),
     ...(isDetailed ? summaryLines(summary, setting, columns, context, paint) : []),
     // A report comes first, and the evidence of its search after it.
     ...(isDetailed || willReport(setting, summary) ? [] : briefLines(summary, setting, layout, context)),

@@ -1,7 +1,11 @@
 /** The fields that only the document of `fuzz --json` has. */
 import type { FaultLimits } from '../../../search/faultLimits.ts';
 import { say } from '../../../api/message.ts';
+import { changed } from '../../../scenarios/story/parts.ts';
 import type { Language } from '../../../scenarios/text/language.ts';
+import { breachesIn, isFailing } from '../../../search/guarantees/table.ts';
+import { guaranteeFields } from '../../output/report/guarantees.ts';
+import { failsSearch, soughtBy } from '../../search/guaranteeTable.ts';
 import { failureEntry } from '../../output/report/json.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import { byCounter, probeNames } from '../../../search/tally.ts';
@@ -27,19 +31,24 @@ export function fuzzDocument(
 ): Readonly<Record<string, unknown>> {
   const { profile, file, bug, release, bugs, variants, settings, servers, seed, first, listed } = setting;
   const { runs, digest, cutShort, elapsedMs, cpuMs, isInterrupted, hasGaps } = summary;
+  const failing = (checked.tables ?? []).flatMap(({ rows, names }) =>
+    rows.flatMap(breachesIn).filter((breach) => isFailing(breach, names)),
+  );
+  const harm = summary.harmed?.harm ?? summary.last?.broken?.name ?? failing[0]?.name ?? null;
   return {
     profile,
     file,
     bug: bug?.name ?? null,
-    find: setting.find,
+    find: soughtBy(setting),
     faultKinds: limits.verbs ?? null,
     maxFaults: limits.maxFaults ?? null,
-    ...((setting.find !== null || listed) && { found: summary.harmed !== undefined }),
+    ...((soughtBy(setting) !== null || listed) && { found: harm !== null }),
+    ...guaranteeFields(checked.tables, context),
     ...(listed && {
       singleFaults: {
-        ...listed,
-        tried: summary.levels?.[0]?.tried ?? 0,
-        harm: summary.harmed?.harm ?? null,
+        ...changed(listed, { plannedRuns: undefined, defaultRuns: undefined }),
+        tried: summary.tried?.singleFaults ?? 0,
+        harm: setting.isEachFault === true ? harm : (failing.find(({ faults }) => faults <= 1)?.name ?? null),
         worst: summary.worstFaults ?? [],
       },
     }),
@@ -65,10 +74,12 @@ export function fuzzDocument(
     ...(summary.overlaps && {
       splitBrain: { ...overlapDocument(summary.overlaps, runs, setting.drawOptions), gaps: setting.gaps },
     }),
-    failures: reports.map((report) => ({
-      ...failureEntry(checked, report.record, context),
-      ...runFields(report),
-    })),
+    failures: reports
+      .filter((report) => failsSearch(report, setting))
+      .map((report) => ({
+        ...failureEntry(checked, report.record, context),
+        ...runFields(report),
+      })),
     ...(isInterrupted ? { interrupted: true } : {}),
   };
 }

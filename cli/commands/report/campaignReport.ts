@@ -24,6 +24,7 @@ import { factBlocks } from '../../output/report/text.ts';
 import { heldSummary, resultText } from '../../output/verdicts.ts';
 import { verdictsOf } from '../../search/summary.ts';
 import { repeatOf, simulatedTexts, sizeOf } from './resultsRecord.ts';
+import { tablePart } from './tablePart.ts';
 import { reportMessage } from './texts.ts';
 
 export function campaignReport(results: MergedResults, context: Context, checked: Judged): string {
@@ -49,6 +50,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
     ),
     paragraph(context.text(reportMessage('report.size', sizeOf(results)))),
     ...simulatedTexts(results, context).map(paragraph),
+    ...results.tables.flatMap((table) => tablePart(table, context)),
     ...results.fruitless.map((one) => paragraphPart(fruitlessItems(one, context))),
     ...doubts.map((doubt) => element('p', {}, element('strong', {}, escapeMarkup(doubt)))),
     heading('report.found'),
@@ -63,7 +65,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
       ? [paragraph(text('report.needsPage'))]
       : []),
     ...knownPart(results, context),
-    ...knownBugsPart(checked, context),
+    ...(results.tables.length < campaigns.length ? knownBugsPart(checked, context) : []),
     ...results.overlaps.flatMap((one) =>
       overlapItems(one.tally, one, one.options, context).map(paragraphPart),
     ),

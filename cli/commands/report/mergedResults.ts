@@ -16,6 +16,9 @@ import {
   type ResultLine,
 } from '../../search/resultLines.ts';
 import { withRepeatingOptions } from '../../search/storedSearch.ts';
+import { guaranteeNames } from '../../../search/guarantees/guarantee.ts';
+import type { GuaranteeTable } from '../../../search/guarantees/table.ts';
+import { mergedTable } from './mergedTable.ts';
 import { ChunkTimes, type Point } from './chunkTimes.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
 import { fewestRepeats, RunRanges, sizeOf, type Span } from './runRanges.ts';
@@ -56,6 +59,8 @@ export interface MergedResults extends Counts {
   readonly campaigns: readonly CampaignLine[];
   /** The account of each campaign, with its options. */
   readonly searches: readonly Search[];
+  /** Of each search of a story or a `zoo.cfg`. */
+  readonly tables: readonly GuaranteeTable[];
   /** Of each search for split brain. */
   readonly overlaps: readonly {
     readonly options: readonly string[];
@@ -88,6 +93,8 @@ interface Campaign {
   readonly lines: CampaignLine[];
   /** Of its first failure. */
   link?: string | null;
+  /** The failures that have an entry in its table of guarantees. */
+  readonly tabled: FailureLine[];
   readonly chunks: Span[];
   readonly done: RunRanges;
   readonly places: Map<string, Place>;
@@ -125,10 +132,16 @@ export class ResultsMerger {
     else {
       const campaign = this.campaigns.get(line.campaign);
       if (campaign !== undefined) campaign.link ??= line.link;
-      const known = this.shortest.get(line.property) ?? line;
-      const order = line.steps.length - known.steps.length || line.run - known.run;
-      if (order === 0 ? line.capsule >= known.capsule : order < 0) this.shortest.set(line.property, line);
+      // Whether it is shown depends on the other shards.
+      if ((line.breaches?.length ?? 0) > 0) campaign?.tabled.push(line);
+      else this.keepIfShortest(line);
     }
+  }
+
+  private keepIfShortest(line: FailureLine): void {
+    const known = this.shortest.get(line.property) ?? line;
+    const order = line.steps.length - known.steps.length || line.run - known.run;
+    if (order === 0 ? line.capsule >= known.capsule : order < 0) this.shortest.set(line.property, line);
   }
 
   /** A sum cannot give back a chunk that a later one contains. @returns Null if each run was counted once. */
@@ -145,14 +158,23 @@ export class ResultsMerger {
       const lines = one.lines.map((line) => withRepeatingOptions(line, one.link ?? null));
       const account = together(accountOfTally(one.tally), lines[0]?.objections ?? []);
       const options = lines[0]?.options ?? [];
-      return { ...one, lines, name, options, account: withFuzzCommands(account, options) };
+      const coverage = coverageOf(
+        lines,
+        one.done,
+        (one.tally.harmed ?? one.tally.last?.broken) !== undefined,
+      );
+      const whole = { ...one, lines, name, options, account: withFuzzCommands(account, options), coverage };
+      return { ...whole, merged: mergedTable(whole, coverage) };
     });
+    for (const line of campaigns.flatMap(({ merged }) => merged?.failures ?? [])) this.keepIfShortest(line);
     const counts = campaigns.reduce((sum, { tally }) => mergeCounts(sum, tally), NO_COUNTS);
     const groups = campaigns
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .flatMap(({ tally: { groups: counted }, repeated, options }) => {
+      .flatMap(({ tally: { groups: counted }, repeated, options, merged }) => {
         const others = repeated.filter(({ property }) => counted.every((one) => one.property !== property));
-        return [...counted, ...others.map(({ first }) => groupOf(first))].map((one) => ({ ...one, options }));
+        return [...counted, ...others.map(({ first }) => groupOf(first)), ...(merged?.groups ?? [])].map(
+          (one) => ({ ...one, options }),
+        );
       });
     const whole = ofAll(campaigns);
     const fails = ({ first, property }: FailureGroup): boolean =>
@@ -177,20 +199,22 @@ export class ResultsMerger {
       ),
       campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
       searches: campaigns,
+      tables: campaigns.flatMap(({ merged }) => merged?.table ?? []),
       overlaps: campaigns.flatMap(({ options, tally: { runs, guided, overlaps: tally } }) =>
         tally === undefined ? [] : [{ options, runs, guided: Math.min(runs, guided?.runs ?? 0), tally }],
       ),
       fruitless: campaigns.flatMap(({ options, tally, account }) => {
-        const harm = harmNames.find((name) =>
+        const harm = guaranteeNames.find((name) =>
           options.some((word, at) => word === name && options[at - 1] === '--find'),
         );
         const isAsWritten = harm === 'outage' && badIn(account).some(({ name }) => name === LEADERLESS);
-        const isOpen = !isAsWritten && (tally.harmed ?? tally.overlaps) === undefined && tally.runs > 0;
+        const isOpen =
+          !isAsWritten &&
+          (tally.harmed ?? tally.last?.broken ?? tally.overlaps) === undefined &&
+          tally.runs > 0;
         return harm !== undefined && isOpen ? [{ ...tally, harm, options }] : [];
       }),
-      coverage: campaigns.map(({ lines, done, tally }) =>
-        coverageOf(lines, done, tally.harmed !== undefined),
-      ),
+      coverage: campaigns.map(({ coverage }) => coverage),
       found: found.sort((a, b) => gravityOf(a) - gravityOf(b) || (a.property < b.property ? -1 : 1)),
       saturation: this.saturation(counts.runs),
       seenOnce: [...this.seen.values()].filter(({ runs }) => runs === 1).length,
@@ -201,6 +225,7 @@ export class ResultsMerger {
   private campaignOf({ campaign }: ResultLine): Campaign {
     const known = this.campaigns.get(campaign) ?? {
       lines: [],
+      tabled: [],
       chunks: [],
       done: new RunRanges(),
       places: new Map(),

@@ -7,6 +7,8 @@ import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { keepOutput, openOutput } from '../../files/files.ts';
 import { type InputFile, openFile } from '../../files/inputFile.ts';
 import { holdsOutput, marked, REPORT_MARK } from '../../files/outputKinds.ts';
+import { besideTableLines, tablesLines } from '../../output/report/guaranteeLines.ts';
+import { guaranteeFields } from '../../output/report/guarantees.ts';
 import { knownBugLines } from '../../output/report/knownBugs.ts';
 import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
@@ -53,7 +55,8 @@ export async function report(
   const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
   const { stdout } = forLines(context, options).io;
   const known = knownLines(results, context);
-  const bugs = knownBugLines(checked.account, context);
+  const { tables, campaigns } = results;
+  const bugs = tables.length < campaigns.length ? knownBugLines(checked.account, context) : [];
   const lines = [
     oneLine(context.text(reportMessage('report.written', { ...sizeOf(results), path, isComplete }))),
     ...simulatedTexts(results, context).map(oneLine),
@@ -62,7 +65,7 @@ export async function report(
       one.level === 'warning' ? [oneLine(placedText(checked, one))] : [],
     ),
     ...known.map((line, at) => (at === 0 ? line : `  ${line}`)),
-    ...recordLines(checked, layoutOf(stdout, context), context),
+    ...(tables.length === 0 ? recordLines : besideTableLines)(checked, layoutOf(stdout, context), context),
     ...results.overlaps.flatMap((one) =>
       paragraphLines(overlapItems(one.tally, one, one.options, context), layoutOf(stdout, context)),
     ),
@@ -71,6 +74,7 @@ export async function report(
       layoutOf(stdout, context),
     ),
     ...(bugs.length === 0 ? [] : ['', ...bugs]),
+    ...tablesLines(checked, layoutOf(stdout, context), context),
   ];
   stdout.write(`${lines.join('\n')}\n`);
   const whole = { command: 'report', checked: [checked], notes: listNotes(known) };
@@ -78,6 +82,7 @@ export async function report(
   const builds = buildsOf(results);
   reports.printJson(whole, {
     file: path,
+    ...guaranteeFields(tables, context),
     ...byCounter((name) => results[name]),
     slowestTickTime: results.slowestTickTime ?? null,
     countedTwice: results.countedTwice,

@@ -6,6 +6,7 @@ import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, type Judged, judged, runRemark } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { BUILD } from '../../../scenarios/run/version.ts';
+import { withTables } from '../../search/guaranteeTable.ts';
 import { placeKey } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
 import { commandOnFile, shellWords } from '../../terminal/oneLine.ts';
@@ -50,7 +51,7 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
   const summary = [size, ...simulatedTexts(results, context), ...limitTexts(results.account, context)].join(
     ' · ',
   );
-  return judged(
+  const record = judged(
     { subject: 'search', shown: folder ?? context.text(recordMessage('record.search')), folder },
     {
       account: [...results.account, ...gapsOf(results)],
@@ -63,6 +64,7 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
     },
     context,
   );
+  return withTables(record, results.tables, results.counterexamples);
 }
 
 /** What has failed or was missed outside the numbered runs, such as an expectation, is repeated by its whole search. */
@@ -117,6 +119,7 @@ function failureOf(
     ...failure?.place,
     condition,
     label: failure?.label,
+    isInTable: failure?.isInTable === true,
     ...(inquiry && { inquiry }),
     run: first,
     runs,

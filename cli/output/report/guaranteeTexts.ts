@@ -17,9 +17,12 @@ const names: Readonly<Record<GuaranteeName, string>> = {
   'stale-read': 'fresh read after sync',
 };
 
-function singleFaultsText({ tried: { singleFaults: done }, singleFaults: all }: GuaranteeTable): string {
-  if (done === 0) return all === 0 ? 'no single fault' : `none of ${counted(all, 'single fault')}`;
-  return `${done < all ? grouped(done) : 'each'} of ${counted(all, 'single fault')}`;
+function amountText({ tried, singleFaults: all, runs }: GuaranteeTable): string {
+  if (all === null) return counted(runs, 'run');
+  const { singleFaults: done, combinations, faultsMax } = tried;
+  const part = done === 0 ? 'none' : done < all ? grouped(done) : 'each';
+  const singles = all === 0 ? 'no single fault' : `${part} of ${counted(all, 'single fault')}`;
+  return `${singles}, and ${combinations === 0 ? 'no combination' : `${counted(combinations, 'combination')} of up to ${faultsMax}`}`;
 }
 
 const limitsText = ({ verbs, maxFaults }: GuaranteeTable['limits']): string =>
@@ -37,7 +40,7 @@ export const english = {
     return `writes stop while ${p.needed.length === p.voters ? 'any 1' : `server ${alternatives(p.needed, 'en')}`} is down`;
   },
   'table.tried': (p: GuaranteeTable) =>
-    `tried: ${singleFaultsText(p)}, and ${p.tried.combinations === 0 ? 'no combination' : `${counted(p.tried.combinations, 'combination')} of up to ${p.tried.faultsMax}`}${limitsText(p.limits)}${p.isIncomplete ? '; the search is incomplete' : ''}`,
+    `tried: ${amountText(p)}${limitsText(p.limits)}${p.isIncomplete ? '; the search is incomplete' : ''}`,
   'table.guarantee': () => 'guarantee',
   'table.fewest': () => 'fewest faults found',
   'table.cause': () => 'cause',
@@ -55,12 +58,9 @@ export const english = {
   'table.unexamined': () => 'not shrunk or examined',
   'table.remedy': (p: { text: string }) => `remedy: ${p.text}`,
   'table.unrecovered': (p: { runs: number }) => `${counted(p.runs, 'run')} could not recover; see --detail`,
-  'table.notes': (p: { hasNone: boolean; hasNeutral: boolean; hasRemedy: boolean }) =>
-    [
-      ...(p.hasNone ? ['"None" is no proof: a longer search or another --seed may find more.'] : []),
-      ...(p.hasNeutral ? ['Rows with · do not fail the search.'] : []),
-      ...(p.hasRemedy ? ['Each remedy was tried on the faults of its row; apply it, and search again.'] : []),
-    ].join(' '),
+  'table.noProof': () => '"None" is no proof: a longer search or another --seed may find more.',
+  'table.neutral': () => 'Rows with · do not fail the search.',
+  'table.remedies': () => 'Each remedy was tried on the faults of its row. Apply it, and search again.',
   'table.toAccept': (p: { option: string; isReplaced: boolean }) =>
     `To accept these bugs and search past them, ${p.isReplaced ? 'use' : 'add'} ${p.option}`,
   'table.summary': (p: { broken: readonly string[] }) => `broken: ${p.broken.join('; ')}`,

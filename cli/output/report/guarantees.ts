@@ -108,21 +108,17 @@ export const cellsOf = (table: GuaranteeTable, context: Context): readonly Cells
 export function noteTexts(table: GuaranteeTable, context: Context): readonly string[] {
   const { rows, accept } = table;
   const cells = cellsOf(table, context);
-  const notes = tableMessage('table.notes', {
-    hasNone: rows.some(
-      (row) => row.result === 'noneFound' || row.withHealthyDisks === null || row.fewest?.excuse,
-    ),
-    hasNeutral: cells.some(({ mark }) => mark === '·'),
-    hasRemedy: cells.some(({ remedy }) => remedy !== null),
-  });
+  const hasNone = rows.some(
+    (row) => row.result === 'noneFound' || row.withHealthyDisks === null || row.fewest?.excuse,
+  );
   const bugs = bugsToAcceptIn(table);
   const option = unbroken(oneLine(`--accept ${bugs.join()}`));
   return [
-    notes,
+    ...(hasNone ? [tableMessage('table.noProof')] : []),
+    ...(cells.some(({ mark }) => mark === '·') ? [tableMessage('table.neutral')] : []),
+    ...(cells.some(({ remedy }) => remedy !== null) ? [tableMessage('table.remedies')] : []),
     ...(bugs.length === 0 ? [] : [tableMessage('table.toAccept', { option, isReplaced: accept.length > 0 })]),
-  ]
-    .map((message) => context.text(message))
-    .filter((text) => text !== '');
+  ].map((message) => context.text(message));
 }
 
 /** @returns The rows that fail the search, in one line; nothing if there is none. */

@@ -1,13 +1,15 @@
 import type { Translation } from '../../../scenarios/text/catalogue.ts';
 import { duration, grouped } from '../../../scenarios/text/format.ts';
-import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
+import type { GuaranteeName } from '../../../search/guarantees/guarantee.ts';
 import type { english } from '../guidedTexts.ts';
 
-const harms: Readonly<Record<HarmName, string>> = {
+const harms: Readonly<Record<GuaranteeName, string>> = {
   'split-brain': '脑裂',
   'lost-write': '已应答却丢失的写入',
   'different-data': '持续提供不同数据的两台服务器',
   outage: '所有故障结束后的服务中断',
+  'two-lock-holders': '同一把锁的两个持有者',
+  'stale-read': ' sync 之后的过期读',
 };
 
 export const chinese: Translation<typeof english> = {
@@ -20,24 +22,16 @@ export const chinese: Translation<typeof english> = {
   'each.needsStory': () =>
     '--runs all 需要一个故事或 zoo.cfg，例如：zablab fuzz restart.yaml --max-faults 1 --runs all',
   'each.needsOne': () => '只有单一故障可以逐一试完：请给出 --max-faults 1，或给出运行次数',
-  'each.none': (p) =>
-    [
-      `${grouped(p.tried)} 个单一故障都没有造成${p.harm === null ? '脑裂、写入丢失、数据不一致或持续的中断' : harms[p.harm]}。`,
-      p.tried < p.all ? `其余 ${grouped(p.all - p.tried)} 个没有尝试。` : '',
-      p.loops > 0 ? `${grouped(p.loops)} 个故障使服务器陷入循环，结局未知。` : '',
-    ].join(''),
   'each.absence': (p) =>
     `在 ${p.fault} 之后，服务器 ${p.servers.join('、')} 再也不提供服务${p.bugs.length === 0 ? '' : `：${p.bugs.join('、')}`}。`,
   'each.stop': (p) => `有 ${grouped(p.faults)} 个故障使操作流程停在某个等待处，其中最轻微的是 ${p.fault}。`,
   'each.outage': (p) => `最长的中断持续 ${p.time}，发生在 ${p.fault} 之后。`,
-  'each.found': (p) =>
-    `搜索在第一个危害处结束，已尝试 ${grouped(p.all)} 个单一故障中的 ${grouped(p.tried)} 个。`,
   'each.varied': (p) =>
     `变化范围：${p.kinds.length} 种故障、${p.servers.length} 台服务器、${grouped(p.moments)} 个时刻${
       p.lengthsMs.length === 0
         ? ''
         : `、${p.lengthsMs.length} 种时长（最长 ${duration(Math.max(...p.lengthsMs) * 1_000)}）`
-    }。这不是证明。${p.accept.length === 0 ? '' : `这些运行修复了已接受的缺陷：${p.accept.join('、')}。`}`,
+    }。${p.loops === 0 ? '' : `${grouped(p.loops)} 个故障使服务器陷入循环，结局未知。`}${p.accept.length === 0 ? '' : `这些运行修复了已接受的缺陷：${p.accept.join('、')}。`}`,
   'guided.runs': (p) =>
     `${grouped(p.runs)} 次为覆盖率引导的运行，从罕见状态出发尝试了 ${grouped(p.branches)} 种后续${
       p.loops === 0 ? '' : `；其中 ${grouped(p.loops)} 种陷入循环，未检查恢复`
@@ -63,7 +57,6 @@ export const chinese: Translation<typeof english> = {
     `${grouped(p.runs)} 次运行，用时 ${p.elapsed}，${grouped(p.faults)} 个故障${p.digest === null ? '' : `；摘要 ${p.digest}`}`,
   'guided.recovery': (p) =>
     `检查了 ${grouped(p.checked)} 次运行，${grouped(p.recovered)} 次已恢复；详见 --detail`,
-  'guided.asked': () => '其他缺陷',
   'guided.asWritten': () => '故事未加改动就已失败',
   'guided.others': (p) =>
     `有 ${grouped(p.properties)} 条性质被违反，且不能归因于该版本的已知缺陷，但没有导致所找的危害。查看其中一条的首次运行：`,

@@ -115,7 +115,7 @@ export const fuzzInEnglish = {
   'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'notAgain' | 'stuck' | 'long' }) => notShrunk[p.why],
   'fuzz.shrinkError': (p: { error: string }) => `no: an error has ended the shrinking: ${p.error}`,
   'fuzz.noKnownBug': (p: { release: string }) =>
-    `none found: no fix made after ${p.release} prevents all of this`,
+    `no known bug explains this: no fix made after ${p.release} prevents all of it`,
   'fuzz.program': () => 'clients',
   'fuzz.requests': (p: { requests: number }) => `client programs made ${grouped(p.requests)} requests`,
   'fuzz.replay': () => 'replay',

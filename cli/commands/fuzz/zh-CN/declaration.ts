@@ -19,7 +19,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     ...ensembleOptions,
     profile:
       '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients、reconfig 或 writes（默认：all）',
-    find: `${find}。找到第一个即停止`,
+    find: `${find}；或 two-lock-holders、stale-read。找到即停止`,
     search: '故障的生成方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
     servers: '投票者的数量，1 到 9（默认：每次运行随机生成）',
     bug: '注入并搜索这个缺陷：名称（如 no-trunc）或 JIRA 编号（如 4643）',
@@ -51,7 +51,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
   },
   examples: {
     'zablab fuzz': '一千次运行，包含各种故障',
-    'zablab fuzz zoo.cfg': '你的集群安全吗？',
+    'zablab fuzz zoo.cfg': '找出打破集群每项保证所需的最少故障',
     'zablab fuzz upgrade.yaml': '你的步骤，其间加入故障',
     'zablab fuzz --do "10s pause leader for 60s"': '这一个步骤，再加入随机故障',
     'zablab fuzz lock.ts': '你的客户端程序或不变式',
@@ -83,7 +83,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
   ],
   exitCodes: {
     0: '做了检查，且没有失败',
-    1: '有性质被违反，或 --exec 的命令在故障下失败',
+    1: '有性质被违反，表中有 ✗，或 --exec 的命令在故障下失败',
     2: '输入有误，或 --exec 的命令在没有故障时失败',
     3: '没有结论：要求的某个步骤或故障在所有运行中都没有生效，或没有可检查的内容',
     130: '被中断：讲述已完成的部分，保留其胶囊；再次中断则立即结束',

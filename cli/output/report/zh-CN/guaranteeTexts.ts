@@ -13,10 +13,15 @@ const names: Readonly<Record<GuaranteeName, string>> = {
   'stale-read': 'sync 后读到最新值',
 };
 
-const singleFaultsText = ({ tried: { singleFaults: done }, singleFaults: all }: GuaranteeTable): string =>
-  done < all || all === 0
-    ? `${grouped(all)} 个单一故障中的 ${grouped(done)} 个`
-    : `全部 ${grouped(all)} 个单一故障`;
+function amountText({ tried, singleFaults: all, runs }: GuaranteeTable): string {
+  if (all === null) return `${grouped(runs)} 次运行`;
+  const { singleFaults: done, combinations, faultsMax } = tried;
+  const singles =
+    done < all || all === 0
+      ? `${grouped(all)} 个单一故障中的 ${grouped(done)} 个`
+      : `全部 ${grouped(all)} 个单一故障`;
+  return `${singles}，${combinations === 0 ? '未尝试组合' : `以及 ${grouped(combinations)} 种至多 ${faultsMax} 个故障的组合`}`;
+}
 
 const limitsText = ({ verbs, maxFaults }: GuaranteeTable['limits']): string =>
   `${verbs ? `；仅限 ${verbs.join('、')}` : ''}${maxFaults ? `；每次运行至多 ${maxFaults} 个故障` : ''}`;
@@ -33,7 +38,7 @@ export const chinese: Translation<typeof english> = {
     return `${p.needed.length === p.voters ? '任意 1 台' : `服务器 ${alternatives(p.needed, 'zh-CN')} `}停机时无法写入`;
   },
   'table.tried': (p) =>
-    `已尝试：${singleFaultsText(p)}，${p.tried.combinations === 0 ? '未尝试组合' : `以及 ${grouped(p.tried.combinations)} 种至多 ${p.tried.faultsMax} 个故障的组合`}${limitsText(p.limits)}${p.isIncomplete ? '；搜索不完整' : ''}`,
+    `已尝试：${amountText(p)}${limitsText(p.limits)}${p.isIncomplete ? '；搜索不完整' : ''}`,
   'table.guarantee': () => '保证',
   'table.fewest': () => '找到的最少故障',
   'table.cause': () => '原因',
@@ -49,12 +54,9 @@ export const chinese: Translation<typeof english> = {
   'table.unexamined': () => '未缩减，也未分析',
   'table.remedy': (p) => `对策：${p.text}`,
   'table.unrecovered': (p) => `${grouped(p.runs)} 次运行无法恢复；见 --detail`,
-  'table.notes': (p) =>
-    [
-      p.hasNone ? '“未找到”不是证明：更长的搜索或另一个 --seed 可能找到更多。' : '',
-      p.hasNeutral ? '带 · 的行不算搜索失败。' : '',
-      p.hasRemedy ? '每条对策都用该行的故障试过；采用之后请再搜索一次。' : '',
-    ].join(''),
+  'table.noProof': () => '“未找到”不是证明：更长的搜索或另一个 --seed 可能找到更多。',
+  'table.neutral': () => '带 · 的行不算搜索失败。',
+  'table.remedies': () => '每条对策都用该行的故障试过。采用之后请再搜索一次。',
   'table.toAccept': (p) =>
     `要接受这些缺陷并继续寻找其他原因，请${p.isReplaced ? '改用' : '加上'} ${p.option}`,
   'table.summary': (p) => `被打破：${p.broken.join('；')}`,

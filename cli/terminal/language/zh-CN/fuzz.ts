@@ -73,7 +73,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     `${p.before > p.after ? `从 ${p.before} 步` : ''}到 ${p.after} 步，${grouped(p.events)} 个事件${p.isOutOfTime ? '；已到时间上限，更快的机器可能找到更短的故事' : p.isDone ? '' : '；已到上限，到此为止'}`,
   'fuzz.notShrunk': (p) => notShrunk[p.why],
   'fuzz.shrinkError': (p) => `未缩短：缩短因出错而中止：${p.error}`,
-  'fuzz.noKnownBug': (p) => `没有找到：${p.release} 之后的修复都不能避免这一切`,
+  'fuzz.noKnownBug': (p) => `没有已知缺陷能解释：${p.release} 之后的修复都不能避免这一切`,
   'fuzz.program': () => '客户端',
   'fuzz.requests': (p) => `程序发出了 ${grouped(p.requests)} 个请求`,
   'fuzz.replay': () => '重放',

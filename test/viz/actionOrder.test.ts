@@ -77,6 +77,18 @@ describe('an action', () => {
     expect([verbsOn(tab), tab.lab.plan.value.branches.length]).toEqual([['kill', 'write'], 1]);
   });
 
+  it('from the console or a menu waits for the one before it, and gets its own run', async () => {
+    const tab = await openAtEnd();
+    const runs = ['kill 1', 'kill 1', 'pause 2'].map((words) => tab.lab.act.interveneHere(words));
+    await tab.settle();
+    expect((await Promise.all(runs)).map((run) => run?.summary.interventions.length)).toEqual([
+      1,
+      undefined,
+      2,
+    ]);
+    expect(verbsOn(tab)).toEqual(['kill', 'pause']);
+  });
+
   it('is one entry of Undo after Reset, after a reload, and after Back from another story', async () => {
     const tab = await openAtEnd();
     await press(tab, { kind: 'cut', side: [1] }, { kind: 'write', server: 1 });

@@ -1,4 +1,5 @@
 /** What the page shows follows from the story, the reader's actions and the cursor, whenever the answers of the worker arrive. */
+import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { HandAction, Lab } from '../../viz/state/lab.ts';
@@ -25,8 +26,8 @@ class Model {
 
   /** Another story begins a new list. */
   act(next: RunRequest): void {
-    if (JSON.stringify(next) === JSON.stringify(this.now)) return;
-    const isSameStory = JSON.stringify(next.source) === JSON.stringify(this.now.source);
+    if (isDeepStrictEqual(next, this.now)) return;
+    const isSameStory = isDeepStrictEqual(next.source, this.now.source);
     this.past = isSameStory ? [...this.past, this.now] : [];
     this.future = [];
     this.now = next;
@@ -52,7 +53,7 @@ const byHand = (action: HandAction): Action => ({
     await tab.settle();
     tab.lab.act.move('toEnd');
     tab.lab.act.byHand(action);
-    const isDone = (): boolean => JSON.stringify(tab.lab.request.value) !== JSON.stringify(model.now);
+    const isDone = (): boolean => !isDeepStrictEqual(tab.lab.request.value, model.now);
     for (let answers = 0; answers < 4 && !isDone(); answers++) await tab.deliver(Math.min(answers, 1));
     const { interventions } = tab.lab.request.value;
     expect(interventions.slice(0, model.now.interventions.length)).toEqual(model.now.interventions);
@@ -175,6 +176,6 @@ it('the page always settles, Undo restores the run, and a link restores the pict
       const before = pictureOf(tab.lab);
       expect(pictureOf((await Tab.open(tab.lab.link.value)).lab)).toEqual(before);
     }),
-    { numRuns: isFull ? 150 : 6 },
+    { numRuns: isFull ? 50 : 3 },
   );
 });

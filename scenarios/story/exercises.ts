@@ -1,7 +1,6 @@
 /** Tasks that the page and `zablab check` mark. Each condition is judged by the run, not by the text of a command. */
 import type { Language } from '../text/language.ts';
 import { translated } from '../text/translated.ts';
-import type { RunChanges } from './link/changesIn.ts';
 import { chinese } from './zh-CN/exercises.ts';
 
 type Servers = readonly number[];
@@ -34,7 +33,7 @@ export interface Exercise {
   readonly view: 'run' | 'election';
   readonly title: string;
   readonly task: string;
-  /** How many changes are allowed: settings, the seed, and what was done to the run. */
+  /** How many differences from the story are allowed: settings, the seed, and what was done to the run. */
   readonly changesMax: number;
   readonly conditions: readonly Condition[];
 }
@@ -118,9 +117,3 @@ export const exercisesIn: Readonly<Record<Language, readonly Exercise[]>> = {
 
 export const exerciseNamed = (name: string | null, language: Language): Exercise | null =>
   exercisesIn[language].find((exercise) => exercise.name === name) ?? null;
-
-/** A later end only shows more of the same run. */
-export const changeCount = ({ seed, settings, interventions }: RunChanges): number =>
-  Number(seed !== null) +
-  Object.keys(settings).filter((key) => key !== 'until').length +
-  interventions.length;

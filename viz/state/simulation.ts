@@ -79,8 +79,9 @@ export class Simulation {
       this.listeners.set(id, (answer) => {
         this.listeners.delete(id);
         if (answer.type === 'failed') this.queryFailed(answer.message);
+        const isNotLoaded = answer.type === 'failed' && answer.message === null;
         // The worker answers a question of this kind.
-        resolve(answer.type === 'answered' ? answer.reply : { mistake: null });
+        resolve(answer.type === 'answered' ? answer.reply : { mistake: null, isNotLoaded });
       });
       this.say({ type: 'query', id, query: { kind, asked } as AnyQuery, shown: this.shown });
     });

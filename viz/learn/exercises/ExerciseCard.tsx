@@ -5,7 +5,7 @@ import type { Lab } from '../../state/lab.ts';
 import { DEFAULT_STORY, isPlain } from '../../state/requests.ts';
 import { Handout } from '../../experiment/files/Handout.tsx';
 import type { RunRequest } from '../../trace/protocol.ts';
-import { changeCount, type Exercise } from '../../../scenarios/story/exercises.ts';
+import type { Exercise } from '../../../scenarios/story/exercises.ts';
 
 /** Shows the story of the exercise, unchanged, with everything that can be done to it. */
 export function attempt(
@@ -24,6 +24,19 @@ export function attempt(
   }, entry);
 }
 
+interface Marks {
+  readonly met: readonly boolean[];
+  readonly changes: number;
+}
+
+const unmarked: Marks = { met: [], changes: 0 };
+
+async function marksOf({ act }: Lab, name: string, changes: RunRequest): Promise<Marks> {
+  const asked = { name, changes };
+  const [met, count] = await Promise.all([act.query('exercise', asked), act.query('differences', asked)]);
+  return 'answer' in met && 'answer' in count ? { met: met.answer, changes: count.answer } : unmarked;
+}
+
 interface ExerciseCardProps {
   readonly lab: Lab;
   readonly exercise: Exercise;
@@ -32,17 +45,21 @@ interface ExerciseCardProps {
 export function ExerciseCard({ lab, exercise }: ExerciseCardProps): JSX.Element {
   const own = lab.words.value.rooms.exercises;
   const request = lab.request.value;
-  const [marked, setMarked] = useState<{ request: RunRequest; met: readonly boolean[] } | null>(null);
+  const [marked, setMarked] = useState<(Marks & { request: RunRequest }) | null>(null);
   const isItsStory = request.source.kind === 'story' && request.source.name === exercise.story;
   const isShown = lab.progress.value === null;
   useEffect(() => {
-    if (!isItsStory) setMarked({ request, met: [] });
+    let isCurrent = true;
+    if (!isItsStory) setMarked({ request, ...unmarked });
     else if (isShown)
-      void lab.act
-        .query('exercise', { name: exercise.name, changes: request })
-        .then((reply) => setMarked({ request, met: 'answer' in reply ? reply.answer : [] }));
+      void marksOf(lab, exercise.name, request).then(
+        (marks) => isCurrent && setMarked({ request, ...marks }),
+      );
+    return () => {
+      isCurrent = false;
+    };
   }, [request, exercise.name, isShown]);
-  const [changes, { changesMax }] = [changeCount(request), exercise];
+  const [changes, { changesMax }] = [marked?.changes ?? 0, exercise];
   const marks = [
     ...exercise.conditions.map(({ text }, place) => ({ text, isMet: marked?.met[place] === true })),
     { text: own.changes({ changes, changesMax }), isMet: isItsStory && changes <= changesMax },

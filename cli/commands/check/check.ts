@@ -36,6 +36,7 @@ import {
   layoutOf,
   recordLines,
 } from '../../output/report/text.ts';
+import { searchLines } from './checkSearchLines.ts';
 import { checkOne, failureSoFar } from './checkOne.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { recordMessage } from '../../output/report/texts.ts';
@@ -176,6 +177,8 @@ function linesOf(
 ): readonly string[] {
   const { paint } = layout;
   const name = padEnd(oneLine(checked.shown), nameWidth);
+  if (checked.kind === 'judged' && checked.tables !== undefined)
+    return searchLines(checked, name, layout, context);
   if (checked.kind === 'judged' && checked.subject !== 'homework' && checked.failures[0] !== undefined)
     return reportLines(checked, checked.failures[0], done, name, layout, context);
   const place = checked.row && `${checked.row.path}:${checked.row.line}`;

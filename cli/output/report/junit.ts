@@ -6,6 +6,7 @@
  */
 import { basename } from 'node:path';
 import type { Context } from '../../terminal/context.ts';
+import { plainTables } from './guaranteeLines.ts';
 import { attributes, element, junitDocument, testCase } from './junitXml.ts';
 import { errorsOf, placedText, repeatText } from './problems.ts';
 import { accountOfAll, type Checked, countOf, isRoutine, judged, type Report, statusOf } from './record.ts';
@@ -64,7 +65,7 @@ function caseLines(checked: Checked, context: Context): readonly string[] {
     ...(line === undefined ? {} : { line: String(line) }),
     time: seconds(endedAtUs(checked)),
   };
-  return testCase(named, [...problemLines(checked, context), ...outputLines(checked)]);
+  return testCase(named, [...problemLines(checked, context), ...outputLines(checked, context)]);
 }
 
 /** The folders of a file, separated by dots, because readers group by package. */
@@ -98,11 +99,11 @@ function problemLines(checked: Checked, context: Context): readonly string[] {
   return [element(name, { message: errors[0]?.text ?? '', type: type ?? checked.subject }, text)];
 }
 
-function outputLines(checked: Checked): readonly string[] {
+function outputLines(checked: Checked, context: Context): readonly string[] {
   if (checked.kind !== 'judged') return [];
   const err = checked.warnings.map(({ sentence }) => sentence).join('\n');
   return [
-    element('system-out', {}, checked.details),
+    element('system-out', {}, [checked.details, ...plainTables(checked, context)].join('\n')),
     ...(err === '' ? [] : [element('system-err', {}, err)]),
   ];
 }

@@ -165,7 +165,7 @@ export const english = {
   'record.bugActs': (p: { at: string; text: string }) => `The bug acts at ${p.at}: ${p.text}`,
   'record.faults': () => 'faults',
   'record.faultsOfStory': (p: { faults: number; named: readonly string[] }) =>
-    `${p.faults} in the story: ${p.named.join('; ')}${p.faults > p.named.length ? '; …' : ''}`,
+    `${p.faults} in the story: ${p.named.join('; ')}${p.faults > p.named.length ? `; and ${p.faults - p.named.length} more` : ''}`,
   'record.heals': () => 'heals',
   'record.remedy': () => 'remedy',
   'record.price': (p: { text: string }) => `Price: ${p.text}`,

@@ -99,7 +99,7 @@ export const chinese: Translation<typeof english> = {
   'record.bugActs': (p) => `缺陷在 ${p.at} 起作用：${p.text}`,
   'record.faults': () => '故障',
   'record.faultsOfStory': (p) =>
-    `故事中有 ${p.faults} 个：${p.named.join('；')}${p.faults > p.named.length ? '；……' : ''}`,
+    `故事中有 ${p.faults} 个：${p.named.join('；')}${p.faults > p.named.length ? `；另有 ${p.faults - p.named.length} 个` : ''}`,
   'record.heals': () => '自愈',
   'record.remedy': () => '对策',
   'record.price': (p) => `代价：${p.text}`,

@@ -7,14 +7,18 @@
  * - A list shows its current item.
  * - On a slide, nothing but a list needs scrolling.
  */
-import type { Frame, Page } from 'playwright-core';
 
 /** `slide`: on a projector, or in a figure. */
 export type Reading = 'page' | 'slide';
 
+/** A page or a frame, in any browser. */
+interface Scripted {
+  evaluate(script: string): Promise<unknown>;
+}
+
 /** @returns Each fault in one line. */
-export const hiddenOn = (page: Page | Frame, reading: Reading = 'page'): Promise<readonly string[]> =>
-  page.evaluate(`{ ${IN_PAGE.join('\n')}\n settled().then(() => faults('${reading}')) }`);
+export const hiddenOn = async (page: Scripted, reading: Reading = 'page'): Promise<readonly string[]> =>
+  (await page.evaluate(`{ ${IN_PAGE.join('\n')}\n settled().then(() => faults('${reading}')) }`)) as string[];
 
 /** A control, or one line of a text. */
 interface Part {

@@ -140,12 +140,12 @@ export const drawn = (page: Page): Promise<void> =>
 
 export const headline = (page: Page) => page.locator('#headline').textContent();
 export const leaderOn = (page: Page) => page.locator('.verdict').getAttribute('data-leader');
-export const digestOn = (page: Page | Frame) => page.locator('.lab').getAttribute('data-digest');
+export const digestOn = (page: Page) => page.locator('.lab').getAttribute('data-digest');
 export const rowOn = async (page: Page) => Number(await page.locator('.transport').getAttribute('data-row'));
-export const press = (page: Page | Frame, name: string | RegExp) =>
+export const press = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true }).click();
 export const openTab = (page: Page, name: string) => page.locator(`#tab-${name}`).click();
-export const pictureOn = (page: Page | Frame) => page.locator('#picture').innerHTML();
+export const pictureOn = (page: Page) => page.locator('#picture').innerHTML();
 
 /** A taller headline makes the picture's box smaller. One frame measures the box, and the next one draws. Needs a running clock. */
 export async function fittedPictureOn(page: Page): Promise<string> {

@@ -1,0 +1,56 @@
+/** The one search of a story finds the same small numbers, whatever is asked of it. Few kinds of faults keep these searches short. */
+import { expect, it } from 'vitest';
+import { playStory } from '../../../scenarios/run/play.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { inThisThread } from '../../../search/driver.ts';
+import { addedKinds } from '../../../search/faultLimits.ts';
+import { clientSearch, type GuaranteeOptions, guaranteeSearch } from '../../../search/guarantees/guaranteeSearch.ts';
+import { counterexamplesToShow } from '../../../search/tally.ts';
+import { oneIn } from '../../support/amount.ts';
+
+const storyOf = (ensemble: object) =>
+  ({ zablab: 3, ensemble: { servers: 3, ...ensemble }, steps: [{ at: '0s', start: 'all' }], until: '30s' }) as const;
+
+const OF_DISKS = { story: storyOf({}), verbs: ['failDisk', 'powerOff'] };
+
+async function singleFaults(options: GuaranteeOptions) {
+  const subject = guaranteeSearch(options);
+  const tally = await inThisThread(subject, { seed: options.seed ?? '', first: 0, runs: subject.listed?.runs ?? 0 });
+  const rows = counterexamplesToShow(tally).map(({ broken }) => broken);
+  return { tally, listed: subject.listed, lost: rows.filter(({ name }) => name === 'lost-write') };
+}
+
+it.each(oneIn(3, ['a', 'b', 'c']))('one more fault after a disk error loses a write, also for --find: seed %s', async (seed) => {
+  const { tally, listed, lost } = await singleFaults({ ...OF_DISKS, seed });
+  expect(tally.tried?.singleFaults).toBe(listed?.faults);
+  expect(lost[0]).toEqual({ name: 'lost-write', faults: 2, needsFailingDisk: true });
+  const { harmed } = (await singleFaults({ ...OF_DISKS, seed, find: 'lost-write', maxFaults: 2 })).tally;
+  expect(harmed?.drawn && addedKinds(harmed.drawn.story, 1)).toEqual(['failDisk', 'powerOff']);
+});
+
+it('the harm of an accepted bug stays in its row', async () => {
+  const { lost } = await singleFaults({ ...OF_DISKS, seed: 'a', accept: ['all'] });
+  expect(lost).toEqual([{ name: 'lost-write', faults: 2, needsFailingDisk: true, excuse: 'accepted' }]);
+});
+
+it('no accepted bug excuses forceSync=no, and the search goes on after that harm', async () => {
+  const options = { story: storyOf({ forceSync: false }), verbs: ['powerOff'], seed: 'a', accept: ['all'] };
+  const { tally, listed, lost } = await singleFaults(options);
+  expect(lost).toEqual([{ name: 'lost-write', faults: 1, needsFailingDisk: false }]);
+  expect(tally.tried?.singleFaults).toBe(listed?.faults);
+});
+
+it.each([
+  ['stale-read', {}, undefined, ['pause']],
+  ['stale-read', { release: '3.4.14' }, undefined, ['pause']],
+  ['stale-read', { servers: 1 }, undefined, undefined],
+  ['two-lock-holders', { servers: 1 }, undefined, ['pauseClient']],
+  ['two-lock-holders', {}, ['partition', 'restart'], ['partition', 'restart']],
+  ['two-lock-holders', {}, ['slowDisk'], undefined],
+] as const)('%s with %j and the faults %j takes %j', async (name, ensemble, verbs, kinds) => {
+  const subject = clientSearch({ story: storyOf(ensemble), verbs }, name);
+  const { last } = await inThisThread(subject, { seed: '1', first: 0, runs: 1 });
+  expect(last?.drawn && addedKinds(last.drawn.story, 1)).toEqual(kinds);
+  const replayed = last?.drawn && playStory(resolveScenario(last.drawn.story), { property: last.failure.property });
+  expect(replayed?.failure).toEqual(last?.failure);
+});

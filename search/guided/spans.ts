@@ -48,5 +48,3 @@ export function spanFrom(run: number, share: Share = 'some'): Span {
     ? spanFrom(base + PERIOD, share)
     : { ...span, from: base + span.from, to: base + span.to };
 }
-
-export const LEVEL_RUNS = 100;

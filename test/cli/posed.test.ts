@@ -39,6 +39,17 @@ it('each server that adopts a posed round has a line, also on a full screen', as
   expect(adopters.toSorted()).toEqual(['1', '2', '4', '5']);
 });
 
+it.each([
+  ['zxid.1=1.6 zxid.2=1.4 epoch.2=2 zxid.3=1.2 epoch.3=2', /larger epoch than 1 .*larger zxid than 3/],
+  ['weight.3=0', /largest id; 3 cannot be elected with weight 0/],
+  [
+    '--servers 7 --seed 6 round.2=7 zxid.1=3 zxid.2=3 zxid.3=4 zxid.4=4 zxid.5=3 zxid.6=3 zxid.7=4',
+    /; 3, 4 and 7 voted in an older round/,
+  ],
+])('the reason for %s names each loser', async (settings, reason) => {
+  expect(/ leader server .*? checks /.exec((await posed(settings)).text)?.[0]).toMatch(reason);
+});
+
 const shown: Readonly<Record<string, RegExp>> = {
   'failover-time': /for 10s \(syncLimit\)/,
   'failover-time --set tickTime=1800': /for 9s \(syncLimit\)/,

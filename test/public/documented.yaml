@@ -63,8 +63,8 @@ flags:
     --stopped, --story, --strict
   ]
   check: [
-    --accept, --bugs, --built-in, --detail, --exclude, --faults, --fuzz, --json, --junit, --max-faults, --no-built-in,
-    --page, --release, --sarif, --seed, --servers, --set, --shard, --summary, --until, --workers
+    --accept, --bugs, --built-in, --detail, --exclude, --faults, --fuzz, --homework, --json, --junit, --max-faults,
+    --no-built-in, --page, --release, --sarif, --seed, --servers, --set, --shard, --summary, --until, --workers
   ]
   check-history: [--failed-cas, --initial, --json, --reads, --states]
   diagnose: [--bugs, --do, --json, --out, --release, --seed, --servers, --set, --strict, --until]

@@ -118,7 +118,7 @@ describe('a search for a bug', () => {
 describe('a search for a harm', () => {
   it('fails at that harm, and counts a known bug that does another', async () => {
     const search = (find: 'lost-write' | 'split-brain') =>
-      answer(shipped(LOSING), { find }, aimedAt(model, find, anyFaults));
+      answer(shipped(LOSING), {}, aimedAt(model, find, anyFaults));
     expect(await search('lost-write')).toMatchObject({ harm: 'lost-write', failure: {} });
     const other = await search('split-brain');
     expect([other.failure, knownBugsIn(other.account)]).toMatchObject([null, [{ harm: 'lost-write' }]]);
@@ -132,13 +132,12 @@ describe('a search of a story', () => {
     return await asking(subject, { about: 'harms', ...question }).play({ story, kept: 1 });
   }
 
-  it('continues the violation of a known bug, and fails at its harm', async () => {
+  it('continues the violation of a known bug to its harm', async () => {
     const story = shipped('ZOOKEEPER-4882');
     expect(harmsOf(resolveScenario(story))).toEqual([]);
-    const { failure, failed } = await searched(story);
-    expect(failure).not.toBeNull();
-    expect(harmsOf(resolveScenario(given(failed).story))).not.toEqual([]);
-    expect((await searched(story, { accept: ['all'] })).failure).toBeNull();
+    const { broken, drawn } = given((await searched(story)).counterexamples?.[0]);
+    expect(harmsOf(resolveScenario(drawn.story)).map(({ name }) => name)).toContain(broken.name);
+    expect((await searched(story, { accept: ['all'] })).counterexamples ?? []).toEqual([]);
   });
 
   it('counts a known bug that does no harm', async () => {

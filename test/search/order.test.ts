@@ -16,7 +16,9 @@ it('each single fault is in one run, and all of them come before any combination
       const batches = stages.filter((stage) => stage.kind === 'single');
       expect(batches.map(({ from }) => from)).toEqual([0, ...batches.slice(0, -1).map(({ to }) => to)]);
       expect(batches.at(-1)?.from).toBeLessThan(faults);
-      expect(Math.max(...batches.map(({ from, to }) => Math.min(to, faults) - from))).toBeLessThanOrEqual(200);
+      expect(Math.max(...batches.map(({ from, to }) => Math.min(to, faults) - from))).toBeLessThanOrEqual(
+        200,
+      );
     }),
     { seed: 1, numRuns: 30 },
   );
@@ -32,7 +34,9 @@ const runWith = (index: number, faults: number, more: object = {}) =>
     digests: [''],
     failures: [],
     account: [PROPERTIES_JUDGED],
-    counterexamples: [{ index, failure, drawn, broken: { name: 'lost-write', faults, needsFailingDisk: false, ...more } }],
+    counterexamples: [
+      { index, failure, drawn, broken: { name: 'lost-write', faults, needsFailingDisk: false, ...more } },
+    ],
   });
 
 const DISK = { needsFailingDisk: true };

@@ -49,7 +49,7 @@ it.each([
   { name: 'restart', verb: 'restart', find: 'different-data', bugs: ['clock-of-each-server'] },
 ] as const)('reaches $find in $name with $verb', async ({ name, verb, find, bugs }) => {
   const story = procedure(name, bugs);
-  const subject = await subjectOf({ story, find, verbs: [verb], maxFaults: 1, eachFault: '1' });
+  const subject = await subjectOf({ story, find, verbs: [verb], maxFaults: 1, isEachFault: true, seed: '1' });
   const { harmed } = await inThisThread(subject, { seed: '1', first: 0, runs: subject.listed?.runs ?? 0 });
   expect(harmed?.harm).toBe(find);
 });
@@ -57,7 +57,14 @@ it.each([
 it('tries each fault of each case once, in whichever order the runs come', async () => {
   const story = procedure('none');
   const cases = ['a', 'b'].map((seed) => ({ story: { ...story, seed }, label: { en: seed, 'zh-CN': seed } }));
-  const subject = await subjectOf({ story, cases, verbs: ['reset', 'pause'], maxFaults: 1, eachFault: '1' });
+  const subject = await subjectOf({
+    story,
+    cases,
+    verbs: ['reset', 'pause'],
+    maxFaults: 1,
+    isEachFault: true,
+    seed: '1',
+  });
   const { runs = 0, faults } = subject.listed ?? {};
   const last = async () => await subject.play(subject.draw(`1/${runs - 1}`));
   const alone = await last();

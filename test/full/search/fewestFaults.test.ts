@@ -4,29 +4,45 @@ import { playStory } from '../../../scenarios/run/play.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { inThisThread } from '../../../search/driver.ts';
 import { addedKinds } from '../../../search/faultLimits.ts';
-import { clientSearch, type GuaranteeOptions, guaranteeSearch } from '../../../search/guarantees/guaranteeSearch.ts';
+import {
+  clientSearch,
+  type GuaranteeOptions,
+  guaranteeSearch,
+} from '../../../search/guarantees/guaranteeSearch.ts';
 import { counterexamplesToShow } from '../../../search/tally.ts';
 import { oneIn } from '../../support/amount.ts';
 
 const storyOf = (ensemble: object) =>
-  ({ zablab: 3, ensemble: { servers: 3, ...ensemble }, steps: [{ at: '0s', start: 'all' }], until: '30s' }) as const;
+  ({
+    zablab: 3,
+    ensemble: { servers: 3, ...ensemble },
+    steps: [{ at: '0s', start: 'all' }],
+    until: '30s',
+  }) as const;
 
 const OF_DISKS = { story: storyOf({}), verbs: ['failDisk', 'powerOff'] };
 
 async function singleFaults(options: GuaranteeOptions) {
   const subject = guaranteeSearch(options);
-  const tally = await inThisThread(subject, { seed: options.seed ?? '', first: 0, runs: subject.listed?.runs ?? 0 });
+  const tally = await inThisThread(subject, {
+    seed: options.seed ?? '',
+    first: 0,
+    runs: subject.listed?.runs ?? 0,
+  });
   const rows = counterexamplesToShow(tally).map(({ broken }) => broken);
   return { tally, listed: subject.listed, lost: rows.filter(({ name }) => name === 'lost-write') };
 }
 
-it.each(oneIn(3, ['a', 'b', 'c']))('one more fault after a disk error loses a write, also for --find: seed %s', async (seed) => {
-  const { tally, listed, lost } = await singleFaults({ ...OF_DISKS, seed });
-  expect(tally.tried?.singleFaults).toBe(listed?.faults);
-  expect(lost[0]).toEqual({ name: 'lost-write', faults: 2, needsFailingDisk: true });
-  const { harmed } = (await singleFaults({ ...OF_DISKS, seed, find: 'lost-write', maxFaults: 2 })).tally;
-  expect(harmed?.drawn && addedKinds(harmed.drawn.story, 1)).toEqual(['failDisk', 'powerOff']);
-});
+it.each(oneIn(3, ['a', 'b', 'c']))(
+  'one more fault after a disk error loses a write, also for --find: seed %s',
+  async (seed) => {
+    const { tally, listed, lost } = await singleFaults({ ...OF_DISKS, seed });
+    expect(tally.tried?.singleFaults).toBe(listed?.faults);
+    expect(lost[0]).toEqual({ name: 'lost-write', faults: 2, needsFailingDisk: true });
+    const { harmed } = (await singleFaults({ ...OF_DISKS, seed, find: 'lost-write', maxFaults: 2 })).tally;
+    expect(harmed?.drawn && addedKinds(harmed.drawn.story, 1)).toEqual(['failDisk', 'powerOff']);
+  },
+);
 
 it('the harm of an accepted bug stays in its row', async () => {
   const { lost } = await singleFaults({ ...OF_DISKS, seed: 'a', accept: ['all'] });
@@ -51,6 +67,7 @@ it.each([
   const subject = clientSearch({ story: storyOf(ensemble), verbs }, name);
   const { last } = await inThisThread(subject, { seed: '1', first: 0, runs: 1 });
   expect(last?.drawn && addedKinds(last.drawn.story, 1)).toEqual(kinds);
-  const replayed = last?.drawn && playStory(resolveScenario(last.drawn.story), { property: last.failure.property });
+  const replayed =
+    last?.drawn && playStory(resolveScenario(last.drawn.story), { property: last.failure.property });
   expect(replayed?.failure).toEqual(last?.failure);
 });

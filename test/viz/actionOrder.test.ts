@@ -57,7 +57,9 @@ describe('an answer of the worker', () => {
     expect(refusal.value?.request.settings).toEqual({ 'start.1': '1s', 'zxid.2': 'x' });
     expect(await act.outcome()).toBeNull();
     act.vary({ seed: null, settings: { 'zxid.2': 'y' } });
+    act.vary({ seed: null, settings: { 'zxid.2': 'y', 'round.3': '2' } });
     await tab.settle();
+    expect(refusal.value?.request.settings).toEqual({ 'zxid.2': 'y', 'round.3': '2' });
     expect(location.hash).not.toContain('zxid');
   });
 

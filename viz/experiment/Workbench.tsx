@@ -201,7 +201,7 @@ function Field({ lab, column, server, text, type }: FieldProps): JSX.Element {
 
 /** A class is asked about what the form shows. If that is refused, the focus goes to what must be corrected first. */
 async function askClass(lab: Lab): Promise<void> {
-  if ((await lab.act.outcome()) !== null) return guessFirst(lab);
+  if ((await lab.act.outcome()) !== null && lab.refusal.peek() === null) return guessFirst(lab);
   const field = document.querySelector<HTMLElement>('.workbench [aria-invalid=true]');
   (field ?? document.querySelector<HTMLElement>('.workbench .refusal'))?.focus();
 }

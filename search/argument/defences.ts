@@ -7,7 +7,7 @@ import { isQuorum } from '../../model/properties/reference/quorums.ts';
 import { newestSnapshotOn } from '../../model/properties/reference/snapshots.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Frame, Past, Row } from './past.ts';
-import { type Argument, brokenRule, held, stated } from './step.ts';
+import { type Argument, brokenRule, stated } from './step.ts';
 import type { SignOfLoss } from './words.ts';
 
 /** @returns The argument, with the defence that has failed in place of a false step that blames a disk. */
@@ -22,7 +22,8 @@ export const withDefences = (past: Past, argument: Argument): Argument =>
       .map((start) => [...votedWhileEmpty(past, start), ...startedDespiteLoss(past, start)])
       .find(({ length }) => length > 0);
     if (failed === undefined) return step;
-    return [held([server], { ...stated('fact', { fact: step.fact }), rows: step.rows }), ...failed];
+    const loss = { ...stated('fact', { fact: step.fact }), rows: step.rows };
+    return failed.map((defence) => ({ ...defence, origins: [loss] }));
   });
 
 /** Until a leader has synchronised it, such a server takes no part in an election. */

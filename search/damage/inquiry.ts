@@ -31,7 +31,7 @@ import { areDisksAlone, verbsAsWritten } from './lostDisks.ts';
 import { type Argument, falseStepsOf } from '../argument/step.ts';
 import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
-import { traceToBreach } from '../explain/traceToBreach.ts';
+import { type PathToBreach, traceToBreach } from '../explain/traceToBreach.ts';
 import { withClientHarm } from './clientHarm.ts';
 import { type Damage, damageOf } from './damage.ts';
 import { harmsInEnglish, isInTurn } from './harmWords.ts';
@@ -120,12 +120,8 @@ export const isBuiltIn = ({ own, property }: Failure): boolean =>
 const EVENTS_REPEATED_MAX = 50_000;
 
 export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Asked = {}): Inquiry {
-  // The finding has all that the claim has read, so no event is played. Nor is one of a storm.
-  if ((asked.isBrief === true && isLate(failure)) || (failure.property === STUCK && failure.event > 0)) {
-    const { explanation, ...rest } = inquire(scenario, { ...failure, event: 0 }, { depth: 'causes' });
-    const values = failure.property === STUCK ? { ids: [], readings: [] } : explanation.servers;
-    return { ...rest, harms: null, explanation: { ...explanation, servers: values } };
-  }
+  if ((asked.isBrief === true && isLate(failure)) || (failure.property === STUCK && failure.event > 0))
+    return withoutReplay(scenario, failure);
   const { begin, depth = 'all', isBrief = false, judgement } = asked;
   const saved = depth !== 'causes' && isBuiltIn(failure) ? forBlame(scenario.run, failure) : scenario.run;
   const isInReach = failure.event - savedEvents(saved) <= EVENTS_MAX;
@@ -150,13 +146,10 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const mistake = blamed && depth === 'all' ? withNeededBugs(blamed, run, effects.failures, budget) : blamed;
   const ending = worst && endingAfter(run, worst);
   const retraced = traceToBreach({ run }, failure, begin);
-  const servers = seen?.[0]
-    ? suspectsOf(seen[0]).servers
-    : retraced.breach.flatMap((row) => retraced.rows[row]?.node ?? []);
   const bugEvent =
     mistake === null || worst === null || ending === null || worst.event > EVENTS_REPEATED_MAX
       ? null
-      : firstBugEvent(mistake, ending, worst, servers);
+      : firstBugEvent(mistake, ending, worst, serversShowing(seen?.[0], retraced));
   const isWhole = depth === 'all' && worst !== null && worst.event - savedEvents(run) <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
   const verbs =
@@ -165,14 +158,15 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     isBuiltIn(failure) && seen?.every(({ name }) => name !== 'outage' && name !== (asked.harm ?? name));
   // Where a server has broken a rule of the protocol, the story and its settings are not to blame.
   const isByTheRules = mistake === null && !('guard' in retraced.values);
-  const wrongStep = isWhole && isByTheRules ? wrongStepBehind(scenario) : null;
   const procedure =
-    wrongStep ??
-    (isWhole && isByTheRules && verbs.length === 0
-      ? procedureBehind({ ...scenario, run }, worst, cures.length > 0 ? [] : needs, effects.step)
-      : null);
+    isWhole && isByTheRules
+      ? (wrongStepBehind(scenario) ??
+        (verbs.length > 0
+          ? null
+          : procedureBehind({ ...scenario, run }, worst, cures.length > 0 ? [] : needs, effects.step)))
+      : null;
   const whole = withViolations(argument, failure, { scenario, retraced, begin });
-  const isOfDisks = wrongStep === null && areDisksAlone(verbs, failure, retraced, { ofHarms: ofData, whole });
+  const isOfDisks = procedure === null && areDisksAlone(verbs, failure, retraced, { ofHarms: ofData, whole });
   const damage = damageOf(scenario, failure, retraced);
   const inquiry: Inquiry = {
     harms: seen?.map(toldHarm) ?? null,
@@ -204,6 +198,16 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   };
   return withClientHarm(inquiry, scenario, failure);
 }
+
+/** The finding has all that the claim has read, so no event is played. Nor is one of a storm. */
+function withoutReplay(scenario: ResolvedScenario, failure: Failure): Inquiry {
+  const { explanation, ...rest } = inquire(scenario, { ...failure, event: 0 }, { depth: 'causes' });
+  const values = failure.property === STUCK ? { ids: [], readings: [] } : explanation.servers;
+  return { ...rest, harms: null, explanation: { ...explanation, servers: values } };
+}
+
+const serversShowing = (harm: HarmSeen | undefined, { breach, rows }: PathToBreach): readonly number[] =>
+  harm ? suspectsOf(harm).servers : breach.flatMap((row) => rows[row]?.node ?? []);
 
 /** Where the bug that is named first acts; if its fix alone does not help, where any of them does. */
 function firstBugEvent(

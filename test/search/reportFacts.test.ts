@@ -38,7 +38,7 @@ it.each([
   ['ZOOKEEPER-2172', 'Server 4 serves with configuration 1.0, although 1.2 is committed'],
   ['ZOOKEEPER-1270', 'Server 3 chooses its epoch without counting itself'],
   ['ZOOKEEPER-1514', 'Server 3 leads with the votes of round 1, although it is in round 2'],
-  ['epoch-not-in-zxid', 'Two different transactions have the zxid 0.1'],
+  ['epoch-not-in-zxid', 'Server 1 has a second, different transaction with the zxid 0.1'],
   [
     'ZOOKEEPER-2247',
     'The faults have ended, and client 1 has waited since 2.000 s for server 1 to answer a request',

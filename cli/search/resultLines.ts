@@ -20,6 +20,8 @@ import type { TimedChunk } from './campaign.ts';
 import type { Plan } from './fuzzOptions.ts';
 import { messageShapes } from './generated/messageShapes.ts';
 import { byCounter } from '../../search/tally.ts';
+import type { Breach, TableSubject } from '../../search/guarantees/table.ts';
+import { BREACH, COUNTEREXAMPLE, TABLE_SUBJECT, TRIED } from './tableShapes.ts';
 import { withFactsOfName } from './oldEntries.ts';
 import { asText, streamDecoder } from '../../scenarios/story/syntax/decode.ts';
 
@@ -41,6 +43,8 @@ export interface CampaignLine extends Partial<ReleaseAndBugs> {
   readonly plan?: Plan;
   /** What is wrong with its configuration, whatever the runs show. */
   readonly objections?: Account;
+  /** Only of a search that has a table of guarantees. */
+  readonly table?: TableSubject;
 }
 
 export interface ChunkLine extends TimedChunk {
@@ -84,6 +88,9 @@ export interface FailureLine {
   /** Results of earlier releases have none. */
   readonly damage?: StoredDamage;
   readonly label?: Remark['label'];
+  /** Its entries in the table of guarantees. */
+  readonly breaches?: readonly Breach[];
+  readonly isInTable?: boolean;
   readonly place?: Place;
 }
 
@@ -207,6 +214,7 @@ const CAMPAIGN = object(
     build: text,
     plan: object({ from: count, shard }, { runs: orNull(count) }),
     objections: account,
+    table: TABLE_SUBJECT,
     release: text,
     bugs: is.word(...bugModes),
   },
@@ -252,6 +260,8 @@ const CHUNK = object(
     known: listOf(object({ file: text, line: count, text: inBothLanguages, runs: count })),
     warnings: listOf(object({ sentence: text }, { file: text, position: orNull(position) })),
     overlaps: listOf(overlaps),
+    counterexamples: listOf(COUNTEREXAMPLE),
+    tried: TRIED,
   },
 );
 
@@ -305,6 +315,8 @@ const FAILURE = object(
     damage: object({ headline: inBothLanguages, evidence, causes, bug }, { inquiry }),
     place,
     label: inBothLanguages,
+    breaches: listOf(BREACH),
+    isInTable: is.boolean,
   },
 );
 

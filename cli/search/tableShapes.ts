@@ -1,7 +1,7 @@
 /** The shapes of what a file of results keeps for the table of guarantees. */
 import * as is from '../../scenarios/story/shape/typed.ts';
 import { guaranteeNames } from '../../search/guarantees/guarantee.ts';
-import { type Breach, causeKinds, type TableSubject } from '../../search/guarantees/table.ts';
+import { causeKinds } from '../../search/guarantees/table.ts';
 
 const { boolean, count, text, inBothLanguages, object, listOf, orNull } = is;
 const texts = listOf(text);
@@ -62,13 +62,3 @@ export const TABLE_SUBJECT = object({
   accept: texts,
   atRisk: listOf(name),
 });
-
-declare module './resultLines.ts' {
-  interface CampaignLine {
-    readonly table?: TableSubject;
-  }
-  interface FailureLine {
-    readonly breaches?: readonly Breach[];
-    readonly isInTable?: boolean;
-  }
-}

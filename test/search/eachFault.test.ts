@@ -41,7 +41,7 @@ it('ends by itself after each fault, and says what was varied', async () => {
   expect(singleFaults).toMatchObject({ tried: singleFaults.faults, kinds: ['reset'], servers: [1, 2] });
   const { out } = await typed('check two.yaml --no-built-in --fuzz all --faults reset --workers 1');
   expect(out).toContain(
-    `None of ${singleFaults.faults} single faults led to a split brain, a lost write, different data or a lasting outage. · Varied: 1 kind, 2 servers,`,
+    `tried: each of ${singleFaults.faults} single faults, and no combination; only reset`,
   );
 });
 

@@ -4,6 +4,7 @@ import type { Context } from '../../terminal/context.ts';
 import { type Paint, paintFor } from '../../terminal/paint.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
 import { type Cells, cellsOf, columnTexts, noteTexts, subjectTexts, triedText } from './guarantees.ts';
+import { tableMessage } from './guaranteeTexts.ts';
 import type { Judged } from './record.ts';
 import { type Layout, missedLines, recordLines } from './text.ts';
 
@@ -27,7 +28,11 @@ export function tableLines(
   context: Context,
   isNamed = true,
 ): readonly string[] {
-  const all = cellsOf(table, context);
+  const all = cellsOf(table, context).map((cells, at, rows) =>
+    rows.slice(0, at).some(({ remedy }) => remedy !== null && remedy === cells.remedy)
+      ? { ...cells, remedy: context.text(tableMessage('table.sameRemedy')) }
+      : cells,
+  );
   const [label = '', faults = '', cause = ''] = columnTexts(context);
   const head = [`  ${label}`, faults, cause];
   const linesOf = gridOf([head, ...all.map((cells) => [labelOf(cells), cells.faults, cells.cause])], columns);

@@ -57,6 +57,7 @@ export const english = {
   'table.besides': () => 'besides that',
   'table.unexamined': () => 'not shrunk or examined',
   'table.remedy': (p: { text: string }) => `remedy: ${p.text}`,
+  'table.sameRemedy': () => 'remedy: as above',
   'table.unrecovered': (p: { runs: number }) => `${counted(p.runs, 'run')} could not recover; see --detail`,
   'table.noProof': () => '"None" is no proof: a longer search or another --seed may find more.',
   'table.neutral': () => 'Rows with · do not fail the search.',

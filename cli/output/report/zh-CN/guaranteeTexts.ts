@@ -53,6 +53,7 @@ export const chinese: Translation<typeof english> = {
   'table.besides': () => '除此之外',
   'table.unexamined': () => '未缩减，也未分析',
   'table.remedy': (p) => `对策：${p.text}`,
+  'table.sameRemedy': () => '对策：同上',
   'table.unrecovered': (p) => `${grouped(p.runs)} 次运行无法恢复；见 --detail`,
   'table.noProof': () => '“未找到”不是证明：更长的搜索或另一个 --seed 可能找到更多。',
   'table.neutral': () => '带 · 的行不算搜索失败。',

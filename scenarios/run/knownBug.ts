@@ -283,18 +283,17 @@ export function verbsBehind(
     ...run.steps.flatMap(({ action }) => (action.do === 'fault' ? [action] : [])),
     ...(run.inputs ?? []),
   ];
-  const rule = harm === undefined ? property : ruleAgainst[harm];
-  const verbs = verbsViolating(
-    rule,
-    faults.flatMap(({ fault }) => faultsBehind(fault)),
-  );
+  // A server that has lost data differs from one that still has them.
+  const rules = harm === undefined ? [property] : [harm, ...(harm === 'different-data' ? (['lost-write'] as const) : [])].map((name) => ruleAgainst[name]);
+  const verbsOf = (some: readonly Fault[]) => [...new Set(rules.flatMap((rule) => verbsViolating(rule, some)))];
+  const verbs = verbsOf(faults.flatMap(({ fault }) => faultsBehind(fault)));
   if (verbs.length === 0) return [];
   const sound = withFixes(switchedOff(run, variantsIn(run)), fixesIn(run));
   const method = { replay: showing({ names: [property], atUs: sound.untilUs }, budget), budget };
   const changes = [(story: Story) => story, ...OTHER_DELAYS.slice(0, OTHER_DELAYS.length / 3)];
   const showingIt = changes.find((change) => experiment(sound, change, method) === 'remains');
   if (showingIt === undefined) return [];
-  const isOfVerbs = (fault: Fault): boolean => verbsViolating(rule, faultsBehind(fault)).length > 0;
+  const isOfVerbs = (fault: Fault): boolean => verbsOf(faultsBehind(fault)).length > 0;
   const steps = sound.steps.map((step) =>
     step.action.do === 'fault' && isOfVerbs(step.action.fault) ? { ...step, action: NOTHING } : step,
   );

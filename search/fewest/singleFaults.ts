@@ -47,7 +47,7 @@ type Note = (on: Branch, pace: 'busy' | 'calm', besides?: 'newSession' | 'snapsh
 
 interface Listeners {
   readonly note?: Note;
-  /** Gets each new state at rest after a violation. */
+  /** Gets each new state at rest after a violation that the story does not have without a fault. */
   readonly onUnsound?: (on: Branch) => void;
 }
 
@@ -81,6 +81,8 @@ export class SingleFaults {
   /** The servers that stay out after the fault of a branch, although they serve at the end of the story. */
   readonly absent = new WeakMap<Branch, readonly ProcessId[]>();
   private serving: readonly ProcessId[] | null = null;
+  /** How many properties the story violates without a fault. */
+  private ownBreaches = 0;
   private readonly frame: Frame;
   private readonly choices: RandomChoices;
   private readonly restUs: number;
@@ -112,7 +114,9 @@ export class SingleFaults {
     for (let root = 0; root < 2 || (root < ROOTS && root * frame.events < ROOT_EVENTS); root++) {
       const from = startOf({ ...frame.story, seed: String(this.choices.below(1_000_000)) }, beginning);
       const plain = { from, steps: [], name: '', isQuiet: root % 2 === 0 };
-      const serving = servingServers(this.play(plain, new Map(), { note }).run.world.states());
+      const { run } = this.play(plain, new Map(), { note });
+      const serving = servingServers(run.world.states());
+      this.ownBreaches = Math.max(this.ownBreaches, run.breachCount);
       this.serving = serving.filter((id) => this.serving?.includes(id) ?? true);
       this.candidates.push(plain);
     }
@@ -179,10 +183,10 @@ export class SingleFaults {
       const open = look.all.map(({ logged, applied }) => logged > applied);
       const key = isInForce ? [looks, candidate.name, ...open].join() : looks;
       const first = reached.get(key);
-      const isSound = run.breachCount === 0 && (isInForce || writableLeader(run.world.states()) !== null);
+      const isSound = run.breachCount <= this.ownBreaches && (isInForce || writableLeader(run.world.states()) !== null);
       if (isSound && hasFault(candidate) && first !== undefined && first !== branch) return first;
       reached.set(key, branch);
-      if (run.breachCount > 0 && first === undefined) onUnsound?.(branch);
+      if (run.breachCount > this.ownBreaches && first === undefined) onUnsound?.(branch);
       if (candidate.isQuiet ? branch.depth === 0 : first !== branch) this.write(branch, candidate);
       if (note === undefined) continue;
       const leader = writableLeader(run.world.states());

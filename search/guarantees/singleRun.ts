@@ -1,6 +1,7 @@
 /** One run of the search of each single fault. It has some consecutive faults of the list, and depends on no other run. */
 import type { Account } from '../../scenarios/run/account/account.ts';
 import { hasStopped } from '../../scenarios/run/account/waits.ts';
+import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { actionIn, stepOf, verbOf } from '../../scenarios/story/parts.ts';
 import type { Frame } from '../added/frame.ts';
@@ -12,6 +13,9 @@ import type { Branch, Point } from '../guided/branch.ts';
 import { Counts, outcomeOfBranches, Violations } from '../guided/guidedRuns.ts';
 import type { Outcome, WorstFault } from '../subject.ts';
 import { Examples } from './counterexamples.ts';
+
+/** In one run. Only a story in which most faults violate a property has more. */
+const PAIRS_MAX = 600;
 
 export interface Batch {
   /** Places in the list. */
@@ -46,14 +50,18 @@ export function playSingleFaults(
   }
   const more = new OneMoreFault(frame, seed);
   const pairs = { faults: 2, tried: 0, harmed: 0, planned: 0 };
-  for (const point of unsound.filter(({ faults: added }) => added < (frame.maxFaults ?? Infinity)))
-    for (const { from: moment, branch } of more.after(point)) {
-      counts.add(moment, branch);
-      const isHarmed = examples.note(branch);
-      if (branch.faults < pairs.faults) continue;
-      pairs.planned = ++pairs.tried;
-      pairs.harmed += Number(isHarmed);
-    }
+  // After a lost write, a second fault has little to add.
+  const worthMore = unsound.filter(
+    ({ run, faults: added }) => added < (frame.maxFaults ?? Infinity) && !harmsIn(run).some(({ name }) => name === 'lost-write'),
+  );
+  const continued = worthMore.values().flatMap((point) => more.after(point));
+  for (const { from: moment, branch } of continued.take(PAIRS_MAX)) {
+    counts.add(moment, branch);
+    const isHarmed = examples.note(branch);
+    if (branch.faults < pairs.faults) continue;
+    pairs.planned = ++pairs.tried;
+    pairs.harmed += Number(isHarmed);
+  }
   return {
     ...outcomeOfBranches(counts, null, seed, account),
     faults: level.tried + pairs.tried,

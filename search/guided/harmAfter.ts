@@ -56,13 +56,14 @@ export function harmOfBug(story: Scenario, failure: Failure, bug: string): HarmN
 
 /**
  * @param bug - The known one behind the failure.
+ * @param moves - Null: no fault is added.
  * @returns The harms that the run does with its own steps, and one that more faults lead to; each with the faults that it needs.
  */
 export function continuedToHarms(
   failed: Drawn,
   failure: Failure,
   bug: string | null,
-  { moves, frame }: { readonly moves: Pursuit['moves']; readonly frame: Frame },
+  { moves, frame }: { readonly moves: Pursuit['moves'] | null; readonly frame: Frame },
 ): readonly Example[] {
   const { story, kept } = failed;
   const examplesOf = (harm: HarmName, run: Drawn, property: string): readonly Example[] => {
@@ -73,7 +74,7 @@ export function continuedToHarms(
   const own = harmsOfOwnSteps(story, failure);
   const ofOwnSteps = own.flatMap((harm) => examplesOf(harm, failed, failure.property));
   const harms = harmsAfter(failure.property).filter((harm) => !own.includes(harm));
-  if (!harms.includes('lost-write') || !endangersData(bug) || claimNamed(failure.property) === undefined)
+  if (moves === null || !harms.includes('lost-write') || !endangersData(bug) || claimNamed(failure.property) === undefined)
     return ofOwnSteps;
   // The other added faults and requests would use up the events, and mostly repair the damage.
   const short = shrinkStory(story, failure.property, {

@@ -262,7 +262,8 @@ export function randomRuns(
   const independent: SubjectOfStories = {
     ...ofStories(space),
     idleSteps: () => idle,
-    toHarms: (...failing) => continuedToHarms(...failing, { moves: space, frame }),
+    // If the story fails as it is written, each run would be continued.
+    toHarms: (...failing) => continuedToHarms(...failing, { moves: badIn(plain).length > 0 ? null : space, frame }),
     draw: (seed) => draw(seed, isForOverlaps ? 'overlap' : 'workload'),
     play(drawn, watching) {
       const { story } = drawn;

@@ -39,13 +39,7 @@ const causeWith = (kind: Cause['kind'], text: Cause['text'], rest: Partial<Cause
 /** @param name - Null: a property is violated, and no harm follows. */
 export function causeOf(found: Found, name: GuaranteeName | null, asking: Asking): Cause | null {
   const { examined } = found;
-  if (isClientGuarantee(name)) {
-    // Two leaders that both take writes are not by design.
-    const isSplit = examined?.harms?.some((harm) => harm.name === 'split-brain') === true;
-    return isSplit
-      ? causeOf(found, 'split-brain', asking)
-      : causeWith('design', guaranteeWords('design', { name }));
-  }
+  if (isClientGuarantee(name)) return causeWith('design', guaranteeWords('design', { name }));
   if (examined === null) return null;
   const failure = { ...found, examined };
   const cause =

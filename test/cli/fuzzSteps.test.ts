@@ -47,10 +47,11 @@ it('a failure keeps the steps in its capsule, its results and its commands', asy
   const search = `fuzz own.yaml --set forceSync=no ${steps}`;
   const { code, out } = await typed(`${search} --runs 2 --shard 2/2 --workers 1 --results lost.ndjson`);
   expect(code).toBe(1);
-  expect(out).toContain(`zablab ${search} --seed 1 --only 1\n`);
+  expect(out).toContain('✗ answered writes survive');
   const [, capsule = ''] = /zablab explain (\S+)/.exec(out) ?? [];
   expect(readFileSync(join(folder.path, capsule), 'utf8')).toMatch(/"powerOff": ?"all"/);
-  expect((await typed('report lost.ndjson --json')).out).toContain(JSON.stringify(steps).slice(1, -1));
+  const repeat = JSON.stringify(`zablab ${search} --seed 1 --only 1`);
+  expect((await typed('report lost.ndjson --json')).out).toContain(repeat);
 });
 
 it('a search resumes only after results with the same steps', async () => {

@@ -1,5 +1,5 @@
 /** The order of the search of a story, and which of its counterexamples it keeps. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { verdictOf } from '../../scenarios/run/account/account.ts';
 import { PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';

@@ -18,16 +18,20 @@ const FAULTS_SHARE = 0.45;
 const paintOf = (mark: Cells['mark'], paint: Paint): ((text: string) => string) =>
   ({ '✓': paint.green, '✗': paint.red, '?': paint.yellow, '·': String, '': String })[mark];
 
+/** Also of a pipe, such as the log of a job. */
+const COLUMNS_OF_FILE = 100;
+
 const labelOf = ({ mark, label }: Pick<Cells, 'mark' | 'label'>): string =>
   mark === '' ? INDENT + label : `${mark} ${label}`;
 
 /** @param isNamed - False: the line before it has named the file and the release. */
 export function tableLines(
   table: GuaranteeTable,
-  { columns, paint }: Layout,
+  layout: Layout,
   context: Context,
   isNamed = true,
 ): readonly string[] {
+  const [columns, paint] = [context.io.stdout.isTTY ? layout.columns : COLUMNS_OF_FILE, layout.paint];
   const all = cellsOf(table, context).map((cells, at, rows) =>
     rows.slice(0, at).some(({ remedy }) => remedy !== null && remedy === cells.remedy)
       ? { ...cells, remedy: context.text(tableMessage('table.sameRemedy')) }
@@ -64,7 +68,7 @@ export const tablesLines = ({ tables = [] }: Judged, layout: Layout, context: Co
 
 /** For a file. */
 export const plainTables = (checked: Judged, context: Context): readonly string[] =>
-  tablesLines(checked, { columns: 100, paint: paintFor({}) }, context);
+  tablesLines(checked, { columns: COLUMNS_OF_FILE, paint: paintFor({}) }, context);
 
 /** @param rows - Each has three cells. @returns What lays out one of them. */
 function gridOf(rows: readonly (readonly string[])[], columns: number) {

@@ -147,8 +147,12 @@ function breachEntry(breach: Breach | null, table: GuaranteeTable, { language }:
 }
 
 /** @returns The fields of JSON documents; none without a table. Merged results can have several tables. */
-export function guaranteeFields(tables: readonly GuaranteeTable[] = [], context: Context) {
-  if (tables.length === 0) return {};
+export const guaranteeFields = (tables: readonly GuaranteeTable[] = [], context: Context): Partial<GuaranteeFields> =>
+  tables.length === 0 ? {} : fieldsOf(tables, context);
+
+export type GuaranteeFields = ReturnType<typeof fieldsOf>;
+
+function fieldsOf(tables: readonly GuaranteeTable[], context: Context) {
   const guarantees = tables.flatMap((table) =>
     table.rows.map((row) => ({
       name: row.name,

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeStory } from '../../../scenarios/story/syntax/writeStory.ts';
 import { readCapsule } from '../../../search/capsule/read.ts';
-import type { guaranteeFields } from '../../../cli/output/report/guarantees.ts';
+import type { GuaranteeFields } from '../../../cli/output/report/guarantees.ts';
 import { isClientGuarantee } from '../../../search/guarantees/guarantee.ts';
 import { DEBIAN_JAR, onRealServers } from '../../confirm/onRealServers.ts';
 import { type Harm, proceduresPage, SET_ASIDE } from './proceduresPage.ts';
@@ -37,7 +37,7 @@ interface Report {
   readonly harms: readonly { readonly name: string }[];
 }
 
-interface Document extends Required<ReturnType<typeof guaranteeFields>> {
+interface Document extends GuaranteeFields {
   readonly failures: readonly { readonly report: Report | null; readonly saved: string | null }[];
 }
 

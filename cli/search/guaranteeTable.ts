@@ -75,10 +75,14 @@ export function withTables(
 ): Judged {
   const properties = counterexamples.map(({ failure }) => failure.property);
   // A story that breaks a guarantee as it is written may violate several properties in one event.
-  const isBrokenAsWritten = counterexamples.some(({ broken }) => broken.faults === 0 && broken.excuse === undefined);
+  const isBrokenAsWritten = counterexamples.some(
+    ({ broken }) => broken.faults === 0 && broken.excuse === undefined,
+  );
   const isOnlyNamed = ({ kind, name, run, inquiry }: FailureRecord): boolean =>
     (run ?? inquiry) === undefined &&
-    (kind === 'property' ? isBrokenAsWritten || properties.includes(name) : kind === 'run' && properties.includes(name));
+    (kind === 'property'
+      ? isBrokenAsWritten || properties.includes(name)
+      : kind === 'run' && properties.includes(name));
   const failures = record.failures.map((failure) =>
     isOnlyNamed(failure) ? { ...failure, isInTable: true } : failure,
   );

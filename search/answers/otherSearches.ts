@@ -21,7 +21,10 @@ import type { Tally } from '../tally.ts';
 /** The search that has found a harm, and the means to do others. */
 export interface Searching {
   readonly plan: SearchPlan;
-  readonly options: StoryOptions & { readonly story?: Scenario; readonly cases?: readonly Case[] | undefined };
+  readonly options: StoryOptions & {
+    readonly story?: Scenario;
+    readonly cases?: readonly Case[] | undefined;
+  };
   readonly events: number;
   /** @returns What a user types to repeat it. */
   readonly commandOf?: (search: OtherSearch) => string | null;

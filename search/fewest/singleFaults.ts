@@ -183,7 +183,8 @@ export class SingleFaults {
       const open = look.all.map(({ logged, applied }) => logged > applied);
       const key = isInForce ? [looks, candidate.name, ...open].join() : looks;
       const first = reached.get(key);
-      const isSound = run.breachCount <= this.ownBreaches && (isInForce || writableLeader(run.world.states()) !== null);
+      const isSound =
+        run.breachCount <= this.ownBreaches && (isInForce || writableLeader(run.world.states()) !== null);
       if (isSound && hasFault(candidate) && first !== undefined && first !== branch) return first;
       reached.set(key, branch);
       if (run.breachCount > this.ownBreaches && first === undefined) onUnsound?.(branch);

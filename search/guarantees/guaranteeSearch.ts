@@ -12,6 +12,7 @@ import { randomRuns, type StoryOptions } from '../subjects/stories.ts';
 import { playClients } from './clientRun.ts';
 import { type Example, failureWithHarm } from './counterexamples.ts';
 import { type ClientGuarantee, isClientGuarantee } from './guarantee.ts';
+import { looksAhead } from './lookAhead.ts';
 import { type Aim, defaultRunsOf, firstRandomRun, type Order, orderFor } from './order.ts';
 import { orderedRuns, singleFaultsOf } from './orderedRuns.ts';
 
@@ -52,7 +53,8 @@ export function guaranteeSearch(
   };
   const own = asking(wrap({ ...runs, listed }), { ...options, about: 'harms' });
   const all = besides(own, options.isAlone === true ? [] : otherSearches(options, order, listed));
-  return options.find === undefined ? all : finding(all, options.find, listed);
+  const singleRuns = looksAhead(order) && options.isEachFault !== true ? 0 : listed.runs;
+  return options.find === undefined ? all : finding(all, options.find, singleRuns);
 }
 
 /** Only one run of the order can break a guarantee of clients. So each run of this search is that run, with other delays. */
@@ -177,8 +179,8 @@ function besides(own: Subject, others: readonly OtherSearch[]): Subject {
   return others.length === 0 ? own : { ...own, play };
 }
 
-/** The run that breaks this guarantee fails the search. It also ends it, unless a single fault that does the same may still come. */
-function finding(subject: Subject, find: HarmName, listed: Listed): Subject {
+/** The run that breaks this guarantee fails the search. It also ends it, unless a single fault that does the same may come in one of the first runs. */
+function finding(subject: Subject, find: HarmName, singleRuns: number): Subject {
   const play: Subject['play'] = async (drawn, watching): Promise<Outcome> => {
     const { counterexamples = [], ...outcome } = await subject.play(drawn, watching);
     const [best] = counterexamples
@@ -193,7 +195,7 @@ function finding(subject: Subject, find: HarmName, listed: Listed): Subject {
       failed,
       harm: find,
       fewest: broken.faults,
-      isLast: broken.faults <= 1 || numberIn(drawn.ofRun ?? '0') >= listed.runs,
+      isLast: broken.faults <= 1 || numberIn(drawn.ofRun ?? '0') >= singleRuns,
     };
   };
   return { ...subject, play };

@@ -10,6 +10,7 @@ import { withFixed } from '../subjects/accepting.ts';
 import { type RandomRuns, shareFor, type StoryOptions } from '../subjects/stories.ts';
 import { playClients } from './clientRun.ts';
 import { playLevels } from './levelRun.ts';
+import { looksAhead, reordered, runsAhead } from './lookAhead.ts';
 import { defaultRunsOf, type Order, stageOf } from './order.ts';
 import { playSingleFaults } from './singleRun.ts';
 
@@ -25,7 +26,7 @@ export function orderedRuns(
   random: RandomRuns,
   singles: SingleFaults | null,
   order: Order,
-  { accept, find }: StoryOptions,
+  { accept, find, isEachFault }: StoryOptions,
 ): Subject {
   const { subject, space, asWritten: account } = random;
   const frame = frameWithFixes(random.frame, accept);
@@ -72,7 +73,7 @@ export function orderedRuns(
 
   const isPlanned = (seed: string): boolean => stageOf(numberIn(seed), order).kind !== 'random';
 
-  return {
+  const runs: Subject = {
     ...later,
     spanFrom(run) {
       const stage = stageOf(run, order);
@@ -99,6 +100,9 @@ export function orderedRuns(
       return { ...outcome, tried };
     },
   };
+  return find === undefined || isEachFault === true || !looksAhead(order)
+    ? runs
+    : reordered(runs, runsAhead(order, find));
 }
 
 const triedIn = (faults: number): Tried => ({

@@ -52,7 +52,8 @@ export function playSingleFaults(
   const pairs = { faults: 2, tried: 0, harmed: 0, planned: 0 };
   // After a lost write, a second fault has little to add.
   const worthMore = unsound.filter(
-    ({ run, faults: added }) => added < (frame.maxFaults ?? Infinity) && !harmsIn(run).some(({ name }) => name === 'lost-write'),
+    ({ run, faults: added }) =>
+      added < (frame.maxFaults ?? Infinity) && !harmsIn(run).some(({ name }) => name === 'lost-write'),
   );
   const continued = worthMore.values().flatMap((point) => more.after(point));
   for (const { from: moment, branch } of continued.take(PAIRS_MAX)) {

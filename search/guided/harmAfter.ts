@@ -74,7 +74,12 @@ export function continuedToHarms(
   const own = harmsOfOwnSteps(story, failure);
   const ofOwnSteps = own.flatMap((harm) => examplesOf(harm, failed, failure.property));
   const harms = harmsAfter(failure.property).filter((harm) => !own.includes(harm));
-  if (moves === null || !harms.includes('lost-write') || !endangersData(bug) || claimNamed(failure.property) === undefined)
+  if (
+    moves === null ||
+    !harms.includes('lost-write') ||
+    !endangersData(bug) ||
+    claimNamed(failure.property) === undefined
+  )
     return ofOwnSteps;
   // The other added faults and requests would use up the events, and mostly repair the damage.
   const short = shrinkStory(story, failure.property, {

@@ -263,7 +263,8 @@ export function randomRuns(
     ...ofStories(space),
     idleSteps: () => idle,
     // If the story fails as it is written, each run would be continued.
-    toHarms: (...failing) => continuedToHarms(...failing, { moves: badIn(plain).length > 0 ? null : space, frame }),
+    toHarms: (...failing) =>
+      continuedToHarms(...failing, { moves: badIn(plain).length > 0 ? null : space, frame }),
     draw: (seed) => draw(seed, isForOverlaps ? 'overlap' : 'workload'),
     play(drawn, watching) {
       const { story } = drawn;

@@ -124,6 +124,7 @@ names:
   ]
   properties: [
     leadership uniqueness, integrity, agreement, total order, prefix consistency, local primary order,
+    applied is committed,
     global primary order, primary integrity, nothing answered is lost, leader completeness, truncation durability,
     history consistency, one transaction per zxid, log matching, contiguity, restart preserves acknowledged state,
     epochs never decrease, a new epoch is higher, proposals are synced before their ACK,
@@ -211,7 +212,7 @@ json:
     .: [report]
     report: [harms, argument, continuations, damage, mistake, story, needs, causes, real]
     report.harms.*: [name, atMs, text]
-    report.argument.*: [holds, servers, text, name]
+    report.argument.*: [holds, servers, text, name, stake]
     report.mistake: [names, text]
     report.causes.*: [atMs, text, role]
   fuzz split.yaml --runs 1 --workers 1 --results results.ndjson:
@@ -270,6 +271,11 @@ slowJson:
   fuzz roll.yaml --max-faults 1 --runs all --faults clock --workers 1:
     singleFaults: [faults, tried, harm, runs, kinds, servers, moments, lengthsMs, worst]
     levels.*: [stopped]
+    guarantees.*: [
+      name, faults, cause, capsule, result, fails, faultKinds, causeKind, bugs, remedy, command, excuse, withHealthyDisks,
+      excused
+    ]
+    tried.*: [voters, mayBeDown, failoverMs, singleFaults, allSingleFaults, combinations, faultsMax, complete]
   fuzz --exec CLIENT --faults loseReply:
     .: [ok, failures, unfired, missedWrites, known]
     failures.*: [atEnd]

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { verdictOf } from '../../scenarios/run/account/account.ts';
 import { PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
+import { looksAhead, runsAhead } from '../../search/guarantees/lookAhead.ts';
 import { defaultRunsOf, firstRandomRun, orderFor, stageOf } from '../../search/guarantees/order.ts';
 import { accountOfTally, counterexamplesToShow, merge, tallyOf } from '../../search/tally.ts';
 
@@ -22,6 +23,19 @@ it('each single fault is in one run, and all of them come before any combination
     }),
     { seed: 1, numRuns: 30 },
   );
+});
+
+it('a search that looks ahead has the same runs, and begins with the levels for its harm', () => {
+  const order = orderFor(25_000, ['split-brain', 'lost-write']);
+  const runs = runsAhead(order, 'different-data');
+  expect(runs.toSorted((a, b) => a - b)).toEqual(
+    Array.from({ length: firstRandomRun(order) }, (_, run) => run),
+  );
+  expect(runs.slice(0, 2).map((run) => stageOf(run, order))).toMatchObject([
+    { from: 0 },
+    { aim: 'lost-write' },
+  ]);
+  expect([looksAhead(order), looksAhead(orderFor(9_000, ['lost-write']))]).toEqual([true, false]);
 });
 
 const failure = { property: 'nothing answered is lost', event: 1, atUs: 1, message: null };

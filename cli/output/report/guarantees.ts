@@ -147,8 +147,10 @@ function breachEntry(breach: Breach | null, table: GuaranteeTable, { language }:
 }
 
 /** @returns The fields of JSON documents; none without a table. Merged results can have several tables. */
-export const guaranteeFields = (tables: readonly GuaranteeTable[] = [], context: Context): Partial<GuaranteeFields> =>
-  tables.length === 0 ? {} : fieldsOf(tables, context);
+export const guaranteeFields = (
+  tables: readonly GuaranteeTable[] = [],
+  context: Context,
+): Partial<GuaranteeFields> => (tables.length === 0 ? {} : fieldsOf(tables, context));
 
 export type GuaranteeFields = ReturnType<typeof fieldsOf>;
 

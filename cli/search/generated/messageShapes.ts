@@ -70,7 +70,7 @@ export const messageShapes: Readonly<Record<string, Shape>> = {
   'found.noSync': object({ learner: number() }),
   'found.notAsked': object({ paths: listOf(text) }),
   'found.notServing': object({ down: listOf(number()), idle: listOf(number()) }, { probed: listOf(object({ servers: listOf(number()), why: word('leaderServes', 'loading', 'notServing', 'paused') })) }),
-  'found.outage': object({ longestUs: number() }, { isOpen: boolean, limitUs: number(), reason: object({ id: word('outage.changing', 'outage.firstElection', 'outage.handedOver', 'outage.hung', 'outage.leaderPaused', 'outage.leaderStopped', 'outage.learnersHung', 'outage.noClients', 'outage.quorumLost', 'outage.steppedDown', 'outage.writesWait'), leader: number(), missing: listOf(number()), withoutQuorumUs: number() }, { isOpen: boolean }) }),
+  'found.outage': object({ longestUs: number() }, { isOpen: boolean, limitUs: number(), reason: object({ id: word('outage.changing', 'outage.firstElection', 'outage.handedOver', 'outage.hung', 'outage.leaderPaused', 'outage.leaderStopped', 'outage.learnersHung', 'outage.noClients', 'outage.quorumLost', 'outage.steppedDown', 'outage.writesWait'), leader: number(), missing: listOf(number()), withoutQuorumUs: number() }, { isOpen: boolean, later: listOf(object({ atUs: number(), how: word('paused', 'stopped'), leader: number() })) }) }),
   'found.session': object({ askedMs: number(), client: either(number(), text), expiredUs: either(nothing, number()), grantedMs: number() }),
   'found.startOrder': object({ empty: listOf(number()), late: listOf(number()) }),
   'found.variants': object({ variants: listOf(text) }),

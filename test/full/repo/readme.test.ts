@@ -49,7 +49,7 @@ describe('the README', () => {
     const { code, out } = await typed({ 'pasted.yaml': story }, 'run', 'pasted.yaml');
     expect(code).toBe(1);
     // Only a search prints the answers.
-    expectExcerpt('README.md', report.replace(/^heals [^]*/m, ''), out);
+    expectExcerpt('README.md', report.replace(/^ *your steps: [^]*/m, ''), out);
   });
 
   it('has an invariant that holds', async () => {

@@ -26,5 +26,3 @@ export type SafetyStep = (typeof safetySteps)[number];
 export type Protected = SafetyStep | 'safety' | 'progress' | 'clients' | 'zookeeper';
 
 export const isSafetyStep = (name: string): name is SafetyStep => safetySteps.some((step) => step === name);
-
-export const isOfSafety = (what: Protected): boolean => what === 'safety' || isSafetyStep(what);

@@ -284,8 +284,15 @@ export function verbsBehind(
     ...(run.inputs ?? []),
   ];
   // A server that has lost data differs from one that still has them.
-  const rules = harm === undefined ? [property] : [harm, ...(harm === 'different-data' ? (['lost-write'] as const) : [])].map((name) => ruleAgainst[name]);
-  const verbsOf = (some: readonly Fault[]) => [...new Set(rules.flatMap((rule) => verbsViolating(rule, some)))];
+  const rules =
+    harm === undefined
+      ? [property]
+      : [harm, ...(harm === 'different-data' ? (['lost-write'] as const) : [])].map(
+          (name) => ruleAgainst[name],
+        );
+  const verbsOf = (some: readonly Fault[]) => [
+    ...new Set(rules.flatMap((rule) => verbsViolating(rule, some))),
+  ];
   const verbs = verbsOf(faults.flatMap(({ fault }) => faultsBehind(fault)));
   if (verbs.length === 0) return [];
   const sound = withFixes(switchedOff(run, variantsIn(run)), fixesIn(run));

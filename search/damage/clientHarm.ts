@@ -8,17 +8,16 @@ import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts
 import { sayInEach } from '../../scenarios/text/translated.ts';
 import type { Step } from '../argument/step.ts';
 import { english } from './clientWords.ts';
-import type { Inquiry } from './inquiry.ts';
 import { chinese } from './zh-CN/clientWords.ts';
 
 const say = sayInEach(english, chinese);
 
-/** @returns The inquiry as it is, unless the failure is one of these. */
-export function withClientHarm(inquiry: Inquiry, scenario: ResolvedScenario, { property }: Failure): Inquiry {
+/** @returns What takes the place of the headline, the argument and the cause; null for any other failure. */
+export function clientHarmOf(scenario: ResolvedScenario, { property }: Failure) {
   const name = clientGuarantees.find((guarantee) => propertyOfClients[guarantee] === property);
   const seen =
     name && seenByClients(playStory(scenario, { property, parts: checkingOnly(property) }).run, name);
-  if (!seen) return inquiry;
+  if (!seen) return null;
   const label = (client: number) => clientLabel(scenario, client);
   const [headline, text, servers] =
     seen.name === 'stale-read'
@@ -34,8 +33,7 @@ export function withClientHarm(inquiry: Inquiry, scenario: ResolvedScenario, { p
         ];
   const step: Step = { fails: 'clients', servers, text, rows: [seen.row], decisions: [], origins: [] };
   return {
-    ...inquiry,
-    damage: { ...inquiry.damage, headline },
+    headline,
     argument: [step],
     procedure: { ...say('byDesign'), blames: [] },
     remedy: say('remedy', seen),

@@ -32,7 +32,7 @@ import { type Argument, falseStepsOf } from '../argument/step.ts';
 import { type BugEvent, bugEventOf } from '../explain/bugEvent.ts';
 import { type Explanation, explainUpTo } from '../explain/explain.ts';
 import { type PathToBreach, traceToBreach } from '../explain/traceToBreach.ts';
-import { withClientHarm } from './clientHarm.ts';
+import { clientHarmOf } from './clientHarm.ts';
 import { type Damage, damageOf } from './damage.ts';
 import { harmsInEnglish, isInTurn } from './harmWords.ts';
 import {
@@ -196,7 +196,10 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       begin,
     }),
   };
-  return withClientHarm(inquiry, scenario, failure);
+  const ofClients = clientHarmOf(scenario, failure);
+  if (ofClients === null) return inquiry;
+  const { headline, ...byDesign } = ofClients;
+  return { ...inquiry, ...byDesign, damage: { ...damage, headline } };
 }
 
 /** The finding has all that the claim has read, so no event is played. Nor is one of a storm. */

@@ -2,7 +2,7 @@
 import { harmNames } from '../../scenarios/run/harm/harm.ts';
 import { type ClientGuarantee, clientGuarantees } from '../../scenarios/run/harm/ofClients.ts';
 
-export { type ClientGuarantee, clientGuarantees };
+export type { ClientGuarantee };
 
 /** Each is named after what breaks it, as `--find` takes it. Those of clients fail only a search that asks for one. */
 export const guaranteeNames = [...harmNames, ...clientGuarantees] as const;

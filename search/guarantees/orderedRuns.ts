@@ -86,7 +86,10 @@ export function orderedRuns(
       if (!isPlanned(seed)) return later.draw(seed);
       if (random.measuresOverlaps) return { ...random.drawOverlap(seed), guided: seed };
       const isSingle = stageOf(numberIn(seed), order).kind === 'single';
-      return { ...drawWithin(isSingle ? { maxFaults: 1 } : {}, seed, subject.draw), guided: seed };
+      return {
+        ...drawWithin(isSingle ? { maxFaults: 1 } : {}, seed, (own) => subject.draw(own)),
+        guided: seed,
+      };
     },
     async play(drawn, watching) {
       if (drawn.guided === undefined) return playRandom(drawn, watching);

@@ -36,7 +36,7 @@ it('each server that adopts a posed round has a line, also on a full screen', as
   );
   const adopters = [...lines].flatMap(([, first = '', others = '']) => (first + others).match(/\d/g));
   expect(text).toMatch(/--long shows \d+ more/);
-  expect(adopters.toSorted()).toEqual(['1', '2', '4', '5']);
+  expect(adopters.toSorted((a, b) => Number(a) - Number(b))).toEqual(['1', '2', '4', '5']);
 });
 
 it.each([
@@ -68,10 +68,9 @@ it.each(['tickTime', 'initLimit', 'syncLimit'] as const)(
     }
     for (const command of Object.keys(english[setting].stories)) {
       const story = command.replace('zablab run ', '');
-      expect(await printed(`run ${story}`)).toEqual({
-        code: 0,
-        text: expect.stringMatching(shown[story] ?? /^$/),
-      });
+      const { code, text } = await printed(`run ${story}`);
+      expect(code).toBe(0);
+      expect(text).toMatch(shown[story] ?? /^$/);
     }
   },
 );

@@ -174,7 +174,7 @@ it('a failure of a built-in property alone says that the claim held', () => {
 it('a claim that had nothing to check, or has thrown, is not said to have held', () => {
   const story = storyOf([write, { at: '2s', kill: 1 }], { variants: ['ack-before-sync'] });
   const idle = always('truncated', () => true);
-  const throwing = always(({ atMs }) => atMs < 1_900 || JSON.parse('{'));
+  const throwing = always(({ atMs }) => atMs < 1_900 || JSON.parse('{') === true);
   for (const claim of [idle, throwing])
     expect(textOf(story, claim)).toMatch(/^(?:Error: )?✗ Your claim could not be checked to the end/);
 });

@@ -7,8 +7,8 @@ import { looksAhead, runsAhead } from '../../search/guarantees/lookAhead.ts';
 import { defaultRunsOf, firstRandomRun, orderFor, stageOf } from '../../search/guarantees/order.ts';
 import { accountOfTally, counterexamplesToShow, merge, tallyOf } from '../../search/tally.ts';
 
-it('each single fault is in one run, and all of them come before any combination', () => {
-  fc.assert(
+it('each single fault is in one run, and all of them come before any combination', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 60_000 }), (faults) => {
       const order = orderFor(faults, ['split-brain', 'lost-write']);
       const stages = Array.from({ length: defaultRunsOf(order) }, (_, run) => stageOf(run, order));

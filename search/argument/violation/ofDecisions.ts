@@ -7,14 +7,14 @@ import { type Clue, clue, type Finder, frameOf, lastRowOf, numberIn, type Scene 
 const INPUTS = ['deliver', 'timerFire', 'boot', 'closed'];
 
 /** @returns The input from outside the threads and the disk of a process that has led to one of its rows. */
-export function inputBehind({ rows }: Scene, row: TraceRow | undefined): TraceRow | undefined {
+function inputBehind({ rows }: Scene, row: TraceRow | undefined): TraceRow | undefined {
   let cause = row;
   while (cause !== undefined && cause.node === row?.node && !INPUTS.includes(cause.kind))
     cause = rows[cause.cause];
   return cause?.node === row?.node ? cause : undefined;
 }
 
-export function inputClue(scene: Scene, row: TraceRow | undefined): readonly Clue[] {
+function inputClue(scene: Scene, row: TraceRow | undefined): readonly Clue[] {
   const input = inputBehind(scene, row);
   if (input === undefined || !scene.servers.includes(input.node)) return [];
   const peer = scene.servers.includes(input.peer) ? input.peer : null;
@@ -35,7 +35,7 @@ const timerIn = ({ rows }: Scene, { cause }: TraceRow): string =>
   (rows[cause]?.data as { readonly timer?: string } | undefined)?.timer ?? '';
 
 /** A client's row stands for the row in which the server has sent what the client got. */
-export function decisionOf(scene: Scene): TraceRow | undefined {
+function decisionOf(scene: Scene): TraceRow | undefined {
   const last = scene.breach.at(-1);
   if (last === undefined || scene.servers.includes(last.node)) return last;
   return scene.rows[inputBehind(scene, last)?.cause ?? -1];

@@ -21,7 +21,7 @@ export function requestText(request: object): string {
   return path === undefined ? type : `${type} ${path}`;
 }
 
-export const voteText = (vote: Vote | null): string =>
+const voteText = (vote: Vote | null): string =>
   vote === null ? 'null' : `${vote.leader} (epoch ${vote.peerEpoch}, zxid ${zxidAsPair(vote.zxid)})`;
 
 export function packetText(message: ZabMessage): string {

@@ -144,7 +144,7 @@ describe('an outage', () => {
     const [, from, to, postedS, sentS] = given(
       /a vote from (\d) to (\d) waited from (\S+) s to (\S+) s, while \1 dialled 2/.exec(given(step).text.en),
     );
-    expect([from, to].toSorted()).toEqual(['1', '3']);
+    expect([from, to].toSorted((a, b) => Number(a) - Number(b))).toEqual(['1', '3']);
     const { rows } = recordPast(beginRun(scenario), scenario.run.untilUs);
     const hasRow = (kind: string, seconds: string | undefined, peer?: number): boolean =>
       rows.some(

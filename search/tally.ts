@@ -262,6 +262,14 @@ const fewestOf = (all: Counterexample[]): readonly Counterexample[] =>
     (earliest, later) => (later.broken.faults < earliest.broken.faults ? later : earliest),
   ).sort((a, b) => a.index - b.index || (kindOfBroken(a.broken) < kindOfBroken(b.broken) ? -1 : 1));
 
+/** @returns One story with so many added faults. */
+export const triedIn = (faults: number): Tried => ({
+  singleFaults: 0,
+  combinations: Number(faults > 1),
+  faultsMax: faults,
+  withClients: 0,
+});
+
 export const bothTried = (a: Tried, b: Tried): Tried => ({
   singleFaults: a.singleFaults + b.singleFaults,
   combinations: a.combinations + b.combinations,

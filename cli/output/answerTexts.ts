@@ -1,6 +1,6 @@
 /** The sentences with which the summary of a run answers: who leads and why, and what became of the writes. */
 import { type BootRefusal, zxidAsPair } from '../../model/index.ts';
-import type { Beaten, Election } from '../../scenarios/run/narration/elections.ts';
+import type { Beaten, Election, PassedOver } from '../../scenarios/run/narration/elections.ts';
 import { count, grouped } from '../../scenarios/text/format.ts';
 import { inBoth, measure, names } from '../../scenarios/text/narration/phrases.ts';
 import type { Counted } from '../../scenarios/text/narration/words.ts';
@@ -22,9 +22,15 @@ function beatenText({ by, servers, own, theirs }: Beaten): string {
   return `same zxid as ${names(servers)}, and a larger id`;
 }
 
-function elected({ voters, beaten }: Election): string {
+const passedOverText = ({ why, servers }: PassedOver): string =>
+  why === 'weight0'
+    ? `${names(servers)} cannot be elected with weight 0`
+    : `${names(servers)} voted in an older round, which does not count`;
+
+function elected({ voters, beaten, passedOver = [] }: Election): string {
   const isById = beaten.length === 1 && beaten[0]?.by === 'leader';
-  const why = isById ? 'same zxid, largest id' : beaten.map(beatenText).join('; ');
+  const reasons = isById ? ['same zxid, largest id'] : beaten.map(beatenText);
+  const why = [...reasons, ...passedOver.map(passedOverText)].join('; ');
   return `elected by ${voters.length === 1 ? 'itself' : names(voters)}${why === '' ? '' : `: ${why}`}`;
 }
 

@@ -2,6 +2,7 @@
  * The order in which a story or a `zoo.cfg` is searched: no fault and each single fault, clients around a fault, few faults at chosen
  * moments, and then random ones. A run is the same whatever the budget is, and whichever guarantee is asked about.
  */
+import { ROOTS } from '../fewest/tries.ts';
 import type { Span } from '../guided/spans.ts';
 
 /** What a search by levels favours. It notes every harm. */
@@ -24,20 +25,21 @@ export type Stage =
   | { readonly kind: 'levels'; readonly aim: Aim; readonly span: Span }
   | { readonly kind: 'random' };
 
-/**
- * The faults of one run spare each other's continuations, so large runs are cheaper; but more than 200 would delay an interruption by
- * seconds. The first runs are small, so that a search of a few runs stays quick.
- */
-const BATCH = { growth: 4, max: 200 };
-const GROWING_RUNS = BATCH.max / BATCH.growth;
+/** The faults of one run spare each other's continuations, so large runs are cheaper. More would delay an interruption by seconds. */
+const FAULTS_OF_RUN = 200;
+/** The earlier runs are smaller, so that a search of a few runs stays quick. */
+const FIRST_FULL_RUN = 40;
 
 const LEVEL_RUNS = { min: 50, max: 100 };
 /** The default search ends after these. Coverage-guided runs come later. */
 const RANDOM_RUNS = 200;
 
+/** The list begins with the story without a fault, once for each seed. Run 0 has all of these. */
 function faultsBefore(run: number): number {
-  const growing = Math.min(run, GROWING_RUNS);
-  return (BATCH.growth * growing * (growing + 1)) / 2 + (run - growing) * BATCH.max;
+  let faults = run === 0 ? 0 : ROOTS;
+  for (let earlier = 1; earlier < Math.min(run, FIRST_FULL_RUN); earlier++)
+    faults += Math.ceil((FAULTS_OF_RUN * earlier * earlier) / (FIRST_FULL_RUN * FIRST_FULL_RUN));
+  return faults + Math.max(0, run - FIRST_FULL_RUN) * FAULTS_OF_RUN;
 }
 
 /** @param singleFaults - How many there are. A story with more of them has more states worth another fault, too. */

@@ -5,9 +5,10 @@ import { addedKinds, drawWithin } from '../faultLimits.ts';
 import { EVENTS_OF_RUN, LevelSearch } from '../fewest/levelSearch.ts';
 import { SingleFaults } from '../fewest/singleFaults.ts';
 import { InTurn, withGuidedRuns } from '../guided/guidedRuns.ts';
-import { type Drawn, numberIn, type Outcome, type Subject, type Tried, type Watching } from '../subject.ts';
+import { type Drawn, numberIn, type Outcome, type Subject, type Watching } from '../subject.ts';
 import { withFixed } from '../subjects/accepting.ts';
 import { type RandomRuns, shareFor, type StoryOptions } from '../subjects/stories.ts';
+import { triedIn } from '../tally.ts';
 import { playClients } from './clientRun.ts';
 import { playLevels } from './levelRun.ts';
 import { looksAhead, reordered, runsAhead } from './lookAhead.ts';
@@ -107,10 +108,3 @@ export function orderedRuns(
     ? runs
     : reordered(runs, runsAhead(order, find));
 }
-
-const triedIn = (faults: number): Tried => ({
-  singleFaults: 0,
-  combinations: Number(faults > 1),
-  faultsMax: faults,
-  withClients: 0,
-});

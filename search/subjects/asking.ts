@@ -12,6 +12,7 @@ import { others } from '../../scenarios/story/resolve/fixes.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import { harmOfBug } from '../guided/harmAfter.ts';
 import { type Drawn, type Outcome, STUCK, type Subject } from '../subject.ts';
+import { bothTried, triedIn } from '../tally.ts';
 import { accepting, replayOf, UNDECIDED, withFixed, withGrace } from './accepting.ts';
 import { shrunkAsJudged } from './asJudged.ts';
 import { type Cause, causeOf, type Ending, type Failing } from './causeOfFailure.ts';
@@ -91,7 +92,12 @@ async function answerTo(
   if (failure === null || failed.isNotContinued === true || question.about !== 'harms' || question.asked)
     return outcome;
   const harms = subject.toHarms?.(failed, failure, cause.kind === 'known' ? cause.bug : null) ?? [];
-  return { ...outcome, counterexamples: [...(played.counterexamples ?? []), ...harms] };
+  const continued = harms.map(({ broken }) => triedIn(broken.faults));
+  return {
+    ...outcome,
+    counterexamples: [...(played.counterexamples ?? []), ...harms],
+    ...(played.tried && { tried: continued.reduce(bothTried, played.tried) }),
+  };
 }
 
 async function withCause(

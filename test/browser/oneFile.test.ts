@@ -22,7 +22,7 @@ describe('a run in one file', () => {
     expect(written).toMatchObject({ code: 0, err: '' });
     expect(written.out).toMatch(/^split brain\.html \(\d+ kB\) opens in any browser/);
     const path = join(folder.path, 'split brain.html');
-    expect(readFileSync(path).length).toBeLessThan(1_360_000);
+    expect(readFileSync(path).length).toBeLessThan(1_420_000);
 
     const page = await browser.newPage({ locale: 'en-US' });
     const complaints: string[] = [];

@@ -16,6 +16,8 @@ const sources = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'api'
 const ALLOWED: Readonly<Record<string, RegExp>> = {
   // The conjunctions of lists, which the sentences of both languages are made with.
   'scenarios/text/format.ts': /[无和或甲乙丙]/gu,
+  // A class list may have Chinese headings, whatever the language of the command.
+  'cli/commands/check/classList.ts': /\/.*\/i;/gu,
   // The name of the language in its switch.
   'viz/app/Menu.tsx': /中文/gu,
   // Shown if no script runs.

@@ -215,7 +215,7 @@ const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>>
       step('at: 1s, kill: 3, ▲pause: 2'),
       'steps[1].pause: this step has two actions, "kill" and "pause": write two steps',
     ],
-    [step('at: 2s, kill: 1, ▲apart: 2s'), 'steps[1].apart: "apart" can only be used with "start"'],
+    [step('at: 2s, kill: 1, ▲apart: 2s'), 'steps[1].apart: "apart" can only be used with "start" or "roll"'],
     [step('at: 2s, kill: 1, ▲myid: 2'), 'steps[1].myid: "myid" can only be used with "start" or "restart"'],
     [step('▲every: 2s, kill: 1'), 'steps[1].every: "every" also needs "times"'],
     [step('at: 2s, ▲clock: 1'), 'steps[1].clock: "clock" also needs "rate" or "jump"'],

@@ -5,6 +5,7 @@ import { raceBehind } from '../../apps/conform/lockstep/otherOrders.ts';
 import { scriptOf } from '../../apps/conform/lockstep/script.ts';
 import { fidelityOf } from '../../scenarios/run/real/fidelity.ts';
 import { playPreferringExact } from '../../search/preferExact.ts';
+import { numberIn } from '../../search/subject.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { given } from '../support/given.ts';
 
@@ -48,12 +49,11 @@ it.each([
   const stories = [hungWriter, next === 'exact' ? storyOf({}, '1s') : hungWriter];
   const failure = { property: 'agreement', event: 1, atUs: 0, message: null };
   const subject = {
-    listed: { runs: 2 },
-    draw: (seed: string) => ({ story: stories[Number(seed.at(-1))], kept: Number(seed.at(-1)) }),
+    draw: (seed: string) => ({ story: stories[Math.min(1, numberIn(seed))], kept: numberIn(seed) }),
     play: () => ({ failure, harm: 'lost-write', events: 10 }),
   };
   const { failed, events } = await playPreferringExact(subject as never, '1', 0);
-  expect([failed?.kept, events]).toEqual([taken, 20]);
+  expect([failed?.kept, events]).toEqual([taken, taken ? 20 : 260]);
 });
 
 it.each([

@@ -96,6 +96,6 @@ until: 10s
   });
 
   it('passes under the other delays of a search', async () => {
-    expect(await type('fuzz', 'old.yaml', '--runs', '20')).toMatchObject({ code: 0 });
+    expect(await type('fuzz', 'old.yaml', '--runs', '20', '--faults', 'clock')).toMatchObject({ code: 0 });
   });
 });

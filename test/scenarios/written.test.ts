@@ -77,7 +77,7 @@ it('a warning names the roll, once', () => {
 it.each([
   [{ at: '1s', roll: 'all', zooCfg: 'new.cfg' }, /^steps\[1\].zooCfg: .*"zooCfgFile"/],
   [{ at: '1s', restart: 1, zooCfg: 'new.cfg' }, /^steps\[1\].zooCfg: .*"zooCfgFile"/],
-  [{ at: '1s', roll: 'all', zooCfgFile: 'new.cfg' }, /^steps\[1\].zooCfgFile: .*casesOf/],
+  [{ at: '1s', roll: 'all', zooCfgFile: 'new.cfg' }, /^steps\[1\].zooCfgFile: .*cannot be read here/],
   [{ at: '1s', waitFor: 'all', for: '30s' }, /it takes atMost/],
   [{ at: '1s', waitFor: 'all', timeout: '30s' }, /it takes atMost/],
   [{ at: '1s', roll: 'all', release: 3.9 }, /three numbers/],

@@ -23,7 +23,7 @@ const badOf = (story: Scenario): readonly string[] =>
 /** The run of a search in which nothing but the last write is added. */
 async function plainRun(story: Scenario, find?: 'outage') {
   const subject = storySubject(story, find && { find });
-  const drawn = subject.draw(find ? '1/100' : '1/0');
+  const drawn = subject.draw('1/0');
   const steps = [...drawn.story.steps.slice(0, drawn.kept), ...drawn.story.steps.slice(-1)];
   return await subject.play({ ...drawn, story: { ...drawn.story, steps } });
 }

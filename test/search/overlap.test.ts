@@ -44,13 +44,12 @@ it('sees two holders in 3.4, where a write at the old leader holds up the pings 
 });
 
 it('counts a pause of the leader in a guided run, and tries what clients see', async () => {
-  // Without syncs, all first runs of the search are guided.
   const { story } = searchOf(
     '{ at: 10s, pause: leader, for: 15s }',
     'servers: 3, tickTime: 1000, forceSync: false',
   );
   const subject = withOverlaps(storySubject(story, { find: 'split-brain', verbs: ['reset'] }));
-  const { guided, overlap } = await subject.play(subject.draw('1/0'));
+  const { guided, overlap } = await subject.play(subject.draw('1/32'));
   expect(guided?.runs).toBe(1);
   expect(overlap?.tickTime).toBe(1_000);
   expect(overlap?.longestUs.established).toBeGreaterThan(9_000_000);

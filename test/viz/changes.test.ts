@@ -45,7 +45,7 @@ it('each change is named', () => {
 });
 
 it.each([
-  [{ settings: { 'start.4': 'abc' } }, /^start\.4: "abc" is not a time/],
+  [{ settings: { 'start.4': 'abc' } }, /^Start time of server 4: "abc" is not a time/],
   [{ settings: { bug: '1' } }, /^unknown setting "bug"/],
   [{ interventions: ['9s banana 3'] }, /^"9s banana 3": unknown verb/],
 ])('what is wrong with a change is said without options of the command line: %j', async (change, place) => {

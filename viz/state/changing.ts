@@ -79,7 +79,7 @@ function turnsOn(state: LabState, runs: Runs, player: Playing) {
     });
   return {
     /** @returns Null if the reader has meanwhile asked for another run, or the code cannot be loaded. */
-    inTurn<Result>(use: (actions: BranchActions, isWanted: () => boolean) => Result | Promise<Result>) {
+    inTurn: <Result>(use: (actions: BranchActions, isWanted: () => boolean) => Result | Promise<Result>) => {
       const { departures } = runs;
       const isWanted = (): boolean => departures === runs.departures;
       const turn = turns.then(load).then(
@@ -90,7 +90,7 @@ function turnsOn(state: LabState, runs: Runs, player: Playing) {
       return turn;
     },
     /** Until the run that was asked for is shown, with the cursor in its place. */
-    async atRest(): Promise<void> {
+    atRest: async (): Promise<void> => {
       // The action that has asked for the run hears of it first.
       await runs.outcome();
       while (!isAtRest.value) {

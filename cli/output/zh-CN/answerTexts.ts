@@ -1,7 +1,7 @@
 import type { Translation } from '../../../scenarios/text/catalogue.ts';
 import { grouped } from '../../../scenarios/text/format.ts';
 import { zxidAsPair } from '../../../model/index.ts';
-import type { Beaten, Election } from '../../../scenarios/run/narration/elections.ts';
+import type { Beaten, Election, PassedOver } from '../../../scenarios/run/narration/elections.ts';
 import { inBoth, measure, names } from '../../../scenarios/text/narration/zh-CN/phrases.ts';
 import type { Counted } from '../../../scenarios/text/narration/words.ts';
 import { refusals } from '../../../scenarios/text/zh-CN/noLeader.ts';
@@ -15,9 +15,13 @@ function beatenText({ by, servers, own, theirs }: Beaten): string {
   return `zxid 与 ${names(servers)} 相同，而编号更大`;
 }
 
-function elected({ voters, beaten }: Election): string {
+const passedOverText = ({ why, servers }: PassedOver): string =>
+  `${names(servers)} ${why === 'weight0' ? '的权重为 0，不能当选' : '的选票属于较早的轮次，不计入'}`;
+
+function elected({ voters, beaten, passedOver = [] }: Election): string {
   const isById = beaten.length === 1 && beaten[0]?.by === 'leader';
-  const why = isById ? 'zxid 相同，编号最大' : beaten.map(beatenText).join('；');
+  const reasons = isById ? ['zxid 相同，编号最大'] : beaten.map(beatenText);
+  const why = [...reasons, ...passedOver.map(passedOverText)].join('；');
   return `由${voters.length === 1 ? '自己' : ` ${names(voters)} `}选出${why === '' ? '' : `：${why}`}`;
 }
 

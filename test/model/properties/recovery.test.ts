@@ -169,7 +169,7 @@ describe('restart preserves acknowledged state', () => {
     expect(fork.has(1, a, b).recovers(1)).toBe(null);
     expect(watch.has(1, a).recovers(1)).toEqual({
       rows: [5, 6],
-      values: { server: 1, acked: b.zxid, found: a.zxid },
+      values: { server: 1, acked: b.zxid, found: a.zxid, what: 'unloadable' },
     });
   });
 

@@ -118,7 +118,10 @@ describe('the reference server', () => {
     const watcher = onReply(newWatcher, exists, absent, stepOf(one, 0), committed)[0] ?? newWatcher;
     const event = { type: 'NodeCreated', path: '/a', zxid: 1 } as const;
     expect(onEvent(watcher, event, committed)[1]).toBe('held');
-    expect(onEvent(watcher, { ...event, zxid: 2 }, committed)[1]).toEqual({ expected: '1', got: '2' });
+    expect(onEvent(watcher, { ...event, zxid: 2 }, committed)[1]).toEqual({
+      expected: 'zxid 1',
+      got: 'zxid 2',
+    });
     expect(onEvent(newWatcher, event, committed)[1]).toEqual({ expected: 'no event', got: 'NodeCreated /a' });
     const pong = { zxid: 1, error: 'OK', body: null } as const;
     expect(onReply(watcher, { type: 'ping' }, pong, stepOf(one, 1), committed)[1]).toEqual({

@@ -67,7 +67,7 @@ it('the page has each failure with a command and a link; foreign text stays text
   );
   expect(page).toContain('<a href="http://127.0.0.1:4173/#run=');
   expect(page).toMatch(
-    /<h3>(?:Split brain|Server \d leads without the votes).*<table class="evidence">.*bug: .*<pre>zablab: .*▶.*<a href/s,
+    /<h3>(?:Split brain|Server \d leads without the votes).*<table class="evidence">.*bug half-is-a-quorum.*<pre>zablab: .*▶.*<a href/s,
   );
   expect(page).toContain('half-is-a-quorum (injected)');
   expect(page).not.toContain('<script');

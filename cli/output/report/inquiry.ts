@@ -23,6 +23,9 @@ import { argumentEntry, argumentRecord } from './argument.ts';
 import { causesOf } from './causes.ts';
 import type { FailureRecord, InquiryRecord } from './record.ts';
 import { isOfClients } from '../../../scenarios/run/harm/ofClients.ts';
+import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
+import { micros } from '../../../scenarios/story/syntax/latencyText.ts';
+import { knownUs } from '../../../search/shrink/moments.ts';
 import { recordMessage } from './texts.ts';
 import { fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 
@@ -88,7 +91,7 @@ export function inquiryPart(
     explanation,
     outage,
     values: serverLines(explanation.servers, language),
-    faults: faultTexts(story, language),
+    faults: faultTexts(story, Math.max(failure.atUs, ...(harms ?? []).map(({ atUs }) => atUs)), language),
     knownBug,
   };
 }
@@ -96,8 +99,10 @@ export function inquiryPart(
 /** A longer list says no more than the story below it. */
 const FAULTS_MAX = 6;
 
-function faultTexts({ steps }: Scenario, language: Language): readonly string[] {
-  const faults = steps.filter(beginsFault);
+/** @param untilUs - A fault that begins later has no part in the failure. */
+function faultTexts({ steps }: Scenario, untilUs: number, language: Language): readonly string[] {
+  const beginUs = (step: AuthoredStep): number => ('every' in step ? micros(step.from ?? '0s') : (knownUs(step) ?? 0));
+  const faults = steps.filter((step) => beginsFault(step) && beginUs(step) <= untilUs);
   const named = faults.slice(0, FAULTS_MAX).map((step) => {
     const target = actionIn(step)[verbOf(step)];
     const hasNames = 'partition' in step || [target].flat().every((part) => typeof part !== 'object');

@@ -47,7 +47,7 @@ describe('zablab fuzz, with a failure', () => {
   it('adds a short timeline with --detail', async () => {
     const [, out = ''] = (await type([...typed, '--detail'])).out.split(/\n\n(?=✗ )/);
     expect(found.out).not.toContain('This violates');
-    expect(out).toMatch(/\d\.\d{3} s {2}This violates "quorum behind a decision"/);
+    expect(out).toMatch(/\d\.\d{3} s {2}This violates "A server becomes leader only with the votes/);
     const lines = out.match(/^ +\d+\.\d{3} s {2}(?!✗)/gm) ?? [];
     expect(lines.length).toBeGreaterThan(2);
     expect(lines.length).toBeLessThanOrEqual(13);

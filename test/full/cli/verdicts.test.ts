@@ -59,7 +59,7 @@ describe('a command that judges', () => {
     ['fuzz unmet.yaml --runs 1 --workers 1', 1, 'not met: 2 leads'],
     ['fuzz unmet.yaml --runs 1 --workers 1 --set tickTime=1000', 1, 'not met: 2 leads'],
     ['fuzz one-write --runs 1 --workers 1 --servers 5', 0, 'not checked: an option'],
-    ['fuzz stopped.yaml --runs 2 --workers 1', 0, 'held'],
+    ['fuzz stopped.yaml --runs 2 --workers 1', 0, '✓ writes resume'],
     ['explore unmet.yaml --bound writes=0', 1, 'not met: 2 leads'],
     ['explore idle.yaml --until 3s --bound writes=0', 3, 'found nothing to act on'],
     ['explore one-write --bound writes=0', 3, 'no property had anything to check in any order'],

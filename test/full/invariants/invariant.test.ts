@@ -85,7 +85,7 @@ describe('an invariant over a story', () => {
     );
     const text = await failureOf('one epoch', { story, claim });
     expect(text).toMatch(
-      /^✗ violated at .* in run \d+ of 100 \(seed 1\/\d+\)\n {2}.*The failure goes away .*\n(?:shrunk .*\n)?(?:.*\n)+? {2}zablab: 3\n.*\n.*partitions: stall.*\n {2}steps:\n {4}- \{ at: 0s, start: .*\n.*# added\n/,
+      /^✗ violated at .* in run \d+ of 100 \(seed 1\/\d+\)\n(?:.*\n)+?cause +The failure goes away .*\n(?:.*\n)+? {2}zablab: 3\n.*\n.*partitions: stall.*\n {2}steps:\n {4}- \{ at: 0s, start: .*\n.*# added\n/,
     );
     expect(text).toMatch(/\nview +zablab view \S+\/one-epoch\.zsim\n/);
     const capsule = readCapsule(readFileSync(join(folder, 'one-epoch.zsim')));

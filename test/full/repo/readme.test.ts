@@ -45,7 +45,7 @@ describe('the README', () => {
   });
 
   it('has a story with the harms and the bug that it shows', async () => {
-    const [report = '', story = ''] = blockWith('Split brain').split('\n\n');
+    const [, report = '', story = ''] = blockWith('Split brain').split('\n\n');
     const { code, out } = await typed({ 'pasted.yaml': story }, 'run', 'pasted.yaml');
     expect(code).toBe(1);
     // Only a search prints the answers.

@@ -37,7 +37,7 @@ it('the report and explain end with the owners and the watches, as they were bef
   const end =
     'before the last clients left) client 1 owns /lock-0000000005, /lock-0000000006, /member-a and 4 more ' +
     'client 1 watches /lock-0000000005 (owned by client 1), the children of /';
-  expect(out.replaceAll(/\s+/g, ' ')).toContain(`${end} repeat`);
+  expect(out.replaceAll(/\s+/g, ' ')).toContain(`${end} faults`);
   const recording = /zablab explain (\S+)/.exec(out)?.[1] ?? '';
   const explained = (await zablab('explain', recording)).out.replaceAll(/\s+/g, ' ').trim();
   expect(explained.slice(-end.length)).toBe(end);

@@ -35,8 +35,8 @@ const snap = {
     {
       at: { line: 'leaderEstablished', by: 3 },
       headline: 'Server 1 was down for a long time',
-      says: '#1 is at 1.3. The leader is at 1.700, and keeps only the last 500 writes in memory.',
-      scene: ['1: 1.3', '3: 1.700', '3 leads'],
+      says: '#1 is at 1.3. The leader has 700 writes, and keeps only the last 500 in memory.',
+      scene: ['1: 1.3', '3: 2.0', '3 leads'],
       asks: '#1 starts. What will it get?',
       choices: [
         wrong('the last 500 writes', 'They do not begin where #1 stopped.'),
@@ -46,8 +46,8 @@ const snap = {
     {
       at: { line: 'learnerReady', by: 1 },
       headline: 'SNAP: all data',
-      says: '#1 has replaced its data with the snapshot, and is at 1.700.',
-      scene: ['1,2,3: 1.700', '1 follows 3'],
+      says: '#1 has replaced its data with the snapshot, and is at 2.0, as its leader is.',
+      scene: ['1,3: 2.0', '1 follows 3'],
     },
   ],
 } as const satisfies Part;

@@ -122,14 +122,14 @@ slowCase('continuations that reach no harm do not deny the outage of the story',
 });
 
 it.each([
-  ['run', stalled, '742.019 s 3 waits for answers that it counts as a quorum'],
+  [['explain'], stalled, '742.019 s 3 waits for answers that it counts as a quorum'],
   [
-    'check',
+    ['check', '--detail'],
     pathOfFailure('ZOOKEEPER-1699'),
     '371.010 s 2 waits for answers that it counts as a quorum; 4 and 5 are down',
   ],
 ])('the timeline of %s says who waits for what', async (command, file, line) => {
-  expect(await typed(command, file)).toContain(line);
+  expect(await typed(...command, file)).toContain(line);
 });
 
 it('the loop of a server that is cut off does not explain why another answers no write', async () => {

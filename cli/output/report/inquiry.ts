@@ -101,7 +101,8 @@ const FAULTS_MAX = 6;
 
 /** @param untilUs - A fault that begins later has no part in the failure. */
 function faultTexts({ steps }: Scenario, untilUs: number, language: Language): readonly string[] {
-  const beginUs = (step: AuthoredStep): number => ('every' in step ? micros(step.from ?? '0s') : (knownUs(step) ?? 0));
+  const beginUs = (step: AuthoredStep): number =>
+    'every' in step ? micros(step.from ?? '0s') : (knownUs(step) ?? 0);
   const faults = steps.filter((step) => beginsFault(step) && beginUs(step) <= untilUs);
   const named = faults.slice(0, FAULTS_MAX).map((step) => {
     const target = actionIn(step)[verbOf(step)];

@@ -237,8 +237,8 @@ describe.each([
     expect([...names.keys()]).toEqual([1, 2, 3, 4, 5]);
     expect(names.get(3)).toBe(
       words === english
-        ? 'Server 3, LEADING, established, epoch 1, last zxid 0.0, 3 of 5 votes'
-        : '服务器 3，LEADING，地位已确立，纪元 1，最后的 zxid 是 0.0，5 票中得 3 票',
+        ? 'Server 3, LEADING, established, epoch 1, last zxid 1.0, 3 of 5 votes'
+        : '服务器 3，LEADING，地位已确立，纪元 1，最后的 zxid 是 1.0，5 票中得 3 票',
     );
   });
 

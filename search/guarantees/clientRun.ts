@@ -102,7 +102,8 @@ function afterOwnSteps(frame: Frame, seed: string): Point {
 }
 
 function* tries(name: ClientGuarantee, frame: Frame, roots: readonly Point[]) {
-  for (const separate of SEPARATIONS[name])
+  // A single server has nobody from whom it could be cut off.
+  for (const separate of SEPARATIONS[name].slice(0, frame.ids.length > 1 ? undefined : 1))
     for (const spareUs of SPARE_US)
       for (const from of roots) {
         const leader = writableLeader(from.run.world.states());

@@ -9,7 +9,6 @@ import {
   addressWith,
   captionOn,
   digestOn,
-  follow,
   Opener,
   openMenu,
   press,
@@ -132,8 +131,7 @@ it('a pasted story opens; the reader chooses one of its cases, which the link ke
 it('a pasted text that is no story is refused, and a field keeps what is pasted into it', async () => {
   await opener.onPage('#view=election&story=all-at-once', async (page) => {
     const digest = await digestOn(page);
-    await paste(page, WITH_CASES, '.workbench input >> nth=0');
-    await follow(page, '#view=election&story=all-at-once');
+    await paste(page, WITH_CASES, '.workbench input[inputmode=decimal] >> nth=0');
     await paste(page, 'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 1s, rol: all }]');
     await page
       .getByRole('alert')

@@ -309,8 +309,10 @@ export function randomRuns(
       if (verdict.because.id === 'fuzz.unexplained' && isLate && frame.ids.every(serves))
         return outcomeOf(played, null);
       const isOwn = !frame.recovers && isHinderedByFault(resolved.run, run);
-      const isOpen =
-        (find === 'outage' || (asksAll && frame.recovers)) && writableLeader(run.world.states()) === null;
+      // A server that has exited at an error of its disk waits for its operator. The table counts such runs in its row.
+      const isAsked =
+        find === 'outage' || (asksAll && frame.recovers && frame.ids.every((id) => run.world.isUp(id)));
+      const isOpen = isAsked && writableLeader(states) === null;
       return outcomeOf(
         isOpen
           ? { ...played, account: [...played.account, notRecovered(story, 'account.notRecovered')] }

@@ -1,5 +1,6 @@
 /** The one search of a story finds the same small numbers, whatever is asked of it. Few kinds of faults keep these searches short. */
 import { expect, it } from 'vitest';
+import { missedIn } from '../../../scenarios/run/account/account.ts';
 import { playStory } from '../../../scenarios/run/play.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { inThisThread } from '../../../search/driver.ts';
@@ -9,7 +10,7 @@ import {
   type GuaranteeOptions,
   guaranteeSearch,
 } from '../../../search/guarantees/guaranteeSearch.ts';
-import { counterexamplesToShow } from '../../../search/tally.ts';
+import { accountOfTally, counterexamplesToShow } from '../../../search/tally.ts';
 import { oneIn } from '../../support/amount.ts';
 
 const storyOf = (ensemble: object) =>
@@ -54,6 +55,13 @@ it('no accepted bug excuses forceSync=no, and the search goes on after that harm
   const { tally, listed, lost } = await singleFaults(options);
   expect(lost).toEqual([{ name: 'lost-write', faults: 1, needsFailingDisk: false }]);
   expect(tally.tried?.singleFaults).toBe(listed?.faults);
+});
+
+it('a standalone server that exits at an error of its disk leaves the table with a verdict', async () => {
+  const subject = guaranteeSearch({ story: storyOf({ servers: 1 }), seed: 'a' });
+  const tally = await inThisThread(subject, { seed: 'a', first: 0, runs: subject.listed?.defaultRuns ?? 0 });
+  expect(tally.unrecoverable).not.toEqual([]);
+  expect(missedIn(accountOfTally(tally))).toEqual([]);
 });
 
 it.each([

@@ -42,7 +42,8 @@ function truthOf(world, id) {
     held,
     epoch: server?.currentEpoch ?? cells.currentEpoch ?? 0,
     promised: process?.acceptedEpoch,
-    round: server?.logicalClock,
+    // A reconfiguration resets the clock of elections. The server still reports the round in which its leader won.
+    round: server?.logicalClock || server?.currentVote?.round,
     zxids: [
       Math.max(0, ...held),
       // What still waits in its socket need not count.

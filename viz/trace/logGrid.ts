@@ -240,8 +240,8 @@ export function suspectsAt(i: number, summary: RunSummary, explained: Explained 
   return [
     // The caption is about the latest harm.
     ...places.filter((place) => place.row <= i).toSorted((a, b) => b.row - a.row),
-    // The argument does not name the violation, whose marks would point elsewhere.
-    ...(damage.isInLogs && !explained.causes.en.some(({ kind }) => kind === 'broken')
+    // The argument of a harm leads away from the violation, whose marks would point elsewhere.
+    ...(damage.isInLogs && (places.length === 0 || !explained.causes.en.some(({ kind }) => kind === 'broken'))
       ? [{ servers, zxid: marked?.zxid ?? null, isAboutLoss: damage.harm === 'lost' }]
       : []),
   ];

@@ -62,7 +62,7 @@ it('a card opens on the damage, and "Run with the fix" ends in a verdict', async
       await pressByKeyboard(page, 'The history is acknowledged from memory');
       await page
         .locator('.causeList')
-        .getByText('accepts leader 2 before 1.2 (x=1) is on its disk')
+        .getByText('Server 1 accepts leader 2 before 1.2 (x=1) is on its disk', { exact: true })
         .waitFor();
       await page.getByRole('link', { name: 'ZOOKEEPER-3911' }).waitFor();
       await page.getByText('Details').click();

@@ -59,7 +59,9 @@ describe('a link to a failure', () => {
       expect(await items.allTextContents()).toEqual(
         chain.map(({ text }): unknown => expect.stringContaining(text)),
       );
-      expect(await items.filter({ hasText: 'The bug:' }).count()).toBe(1);
+      expect(
+        await items.filter({ hasText: 'A server may lead only with the votes of a quorum' }).count(),
+      ).toBe(1);
       expect(await page.locator('.cause pre').textContent()).toMatch(/^zablab: .*^steps:/ms);
       const picture = await fittedPictureOn(page);
       for (const [place, { row }] of [...chain.entries()].toReversed()) {

@@ -40,11 +40,14 @@ function inNode(story: Story) {
 }
 
 /** What the table of the page should say of a server: state, phase, current epoch, last zxid. */
-function cellsOf({ up, paused, state, mode, phase, currentEpoch, lastProcessedZxid }: ServerResult): string {
+function cellsOf(server: ServerResult): string {
+  const { up, paused, state, mode, phase, currentEpoch, lastProcessedZxid, lastLoggedZxid } = server;
   if (!up) return 'down';
   const name = mode === 'standalone' ? 'standalone' : `${state}${paused ? ', paused' : ''}`;
   const shown = mode === 'standalone' ? '' : (phase ?? '').replace('synchronization', 'synchronisation');
-  return [name, shown, currentEpoch, zxidAsPair(lastProcessedZxid ?? 0)].join(' | ');
+  return [name, shown, currentEpoch, zxidAsPair(Math.max(lastProcessedZxid ?? 0, lastLoggedZxid ?? 0))].join(
+    ' | ',
+  );
 }
 
 interface Look {

@@ -130,7 +130,9 @@ describe('a story', () => {
 
 describe('a zoo.cfg', () => {
   it('passes, with a count for each property, and continues from its results', async () => {
-    const { code, document } = await fuzz('zoo.cfg --runs 20 --results results.ndjson');
+    const { code, document } = await fuzz(
+      'zoo.cfg --runs 20 --faults partition,kill --results results.ndjson',
+    );
     expect(code).toBe(0);
     expect(document.properties).toContainEqual({
       name: 'agreement',
@@ -138,7 +140,9 @@ describe('a zoo.cfg', () => {
       held: true,
       exercised: expect.any(Number) as number,
     });
-    expect((await fuzz('zoo.cfg --runs 20 --results results.ndjson')).document.digest).toBe(document.digest);
+    expect(
+      (await fuzz('zoo.cfg --runs 20 --faults partition,kill --results results.ndjson')).document.digest,
+    ).toBe(document.digest);
     await zablab('report results.ndjson --out report.html');
     expect(readFileSync(join(folder.path, 'report.html'), 'utf8')).toMatch(
       /<li>agreement: held in [\d,]+ cases/,

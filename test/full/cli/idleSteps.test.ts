@@ -55,6 +55,6 @@ it.each(['named', 'vain'])('does not advise `optional` for %s.yaml', async (name
 });
 
 it.each(['new', 'waits'])('passes %s.yaml without a note', async (name) => {
-  const { out, code } = await zablab(`fuzz ${name}.yaml --runs 20 --workers 1 --json`);
+  const { out, code } = await zablab(`fuzz ${name}.yaml --runs 20 --bugs fixed --workers 1 --json`);
   expect([code, idleIn(out)]).toEqual([0, []]);
 });

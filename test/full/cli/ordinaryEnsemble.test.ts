@@ -218,7 +218,7 @@ it('lets a server with the id 0 join again after a cut', async () => {
     'zoo.cfg': cfgOf(...serverLines(0, 1, 2)),
   });
   expect((await type('run zero.yaml')).code).toBe(0);
-  expect((await type('fuzz zoo.cfg --runs 30 --bugs fixed')).text).toContain(
+  expect((await type('fuzz zoo.cfg --runs 30 --bugs fixed --detail')).text).toContain(
     '30 of 30 checked runs recovered',
   );
 });

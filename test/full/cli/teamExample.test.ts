@@ -36,16 +36,16 @@ it.each(['checks/site-loss.yaml', 'rollout.yaml', '.github/workflows/zookeeper.y
   },
 );
 
-/** The property and the argument stand between the harm and its cause. */
-const withoutArgument = (out: string): string =>
-  out.replace(/^(?:property|place|why) .*\n(?: {5}.*\n)*/gm, '');
+/** @returns The first line of a report and its row `cause`, as one line. */
+const harmAndCause = (out: string): string =>
+  [/^✗.*/m, /^(?:✗ Lost write.*)/m, /^cause .*\n(?: {5}.*\n)*/m]
+    .map((part) => part.exec(out)?.[0])
+    .join(' ')
+    .replaceAll(/\s+/g, ' ');
 
-it('names forceSync in its first five lines besides the argument', async () => {
+it('names forceSync as the cause', async () => {
   const { code, out } = await checked((text) => `${text}forceSync=no\n`);
-  expect([code, withoutArgument(out).split('\n', 5).join('')]).toEqual([
-    1,
-    expect.stringMatching(/Lost write.*forceSync/),
-  ]);
+  expect([code, harmAndCause(out)]).toEqual([1, expect.stringMatching(/Lost write.*forceSync/)]);
 });
 
 it.each([
@@ -75,7 +75,7 @@ it('names a missing setting that would have kept a write', async () => {
   });
   onTestFinished(() => folder.remove());
   const { out } = await zablab(['check', 'wipe.yaml', '--no-built-in'], { directory: folder.path });
-  expect(withoutArgument(out).split('\n', 5).join('')).toContain('db.autocreate=false');
+  expect(harmAndCause(out)).toContain('db.autocreate=false');
 });
 
 it('accepts a story that fails as it is written only by the name of its bug', async () => {
@@ -143,7 +143,7 @@ it.each([
 ])('names the cause of a missed expectation: case %#', async (ensemble, steps, expected, cause) => {
   const story = `ensemble: { ${ensemble} }\nsteps: [{ at: 0s, start: all }, ${steps}]\nexpect: [{ ${expected} }]`;
   const { out } = await checked(String, ['own.yaml', '--fuzz', '1', '--accept', 'all'], story);
-  expect(withoutArgument(out).split('\n').slice(0, 6).join(' ').replaceAll(/\s+/g, ' ')).toContain(cause);
+  expect(harmAndCause(out)).toContain(cause);
   expect(out.match(/^✗ /gm)).toHaveLength(1);
 });
 
@@ -151,7 +151,7 @@ it('does not print files with different settings as one', async () => {
   const story = `ensemble: { ${ownFiles((id) => fileOf(0, '', id > 1 ? 'forceSync=no\n' : ''))} }
 steps: [{ at: 0s, start: all }, ${WRITE}, { at: 5s, powerOff: all }, { at: 6s, start: [2, 3] }]`;
   const { out } = await checked(String, ['own.yaml'], story);
-  expect(withoutArgument(out)).toMatch(/Lost write.*\n.*forceSync=no/);
+  expect(harmAndCause(out)).toMatch(/Lost write.*forceSync=no/);
   expect(out).not.toContain('zooCfg: |');
 });
 
@@ -172,7 +172,5 @@ it('a lost write without a bug names each step that it needs', async () => {
   const story = `ensemble: { servers: 3 }
 steps: [{ at: 0s, start: all }, { at: 2s, kill: 1, for: 6s }, ${WRITE}, { at: 5s, kill: 3 }, { at: 6s, loseDisk: 2, part: everything }]`;
   const { out } = await checked(String, ['own.yaml'], story);
-  expect(withoutArgument(out).split('\n', 5).join(' ').replaceAll(/ +/g, ' ')).toMatch(
-    /Lost write.*without the step \{ at: 2s, kill: 1/,
-  );
+  expect(harmAndCause(out)).toMatch(/Lost write.*without the step \{ at: 2s, kill: 1/);
 });

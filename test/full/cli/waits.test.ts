@@ -62,7 +62,7 @@ async function searched(typed: CampaignOptions, ...stories: readonly Scenario[])
 it('a failing run, which says what it is doing', async () => {
   const terminal = { directory: folder.path, isErrorTTY: true };
   const { out, err, played } = await counted(() => zablab(['run', 'failing.yaml'], terminal));
-  expect(played).toEqual([22, 188_033]);
+  expect(played).toEqual([24, 203_243]);
   expect(out).toContain('the outcome depends on ZOOKEEPER-4882');
   expect(err).toMatch(/ events\r[^]*looking for the cause of the failure\r +\r$/);
 });
@@ -72,7 +72,7 @@ it('the search for a split brain', async () => {
   expect(await counted(() => searched({ find: 'split-brain', bugs: 'as-released' }))).toMatchObject({
     runs: 21,
     steps: [6],
-    played: [293, 400_495],
+    played: [295, 401_851],
   });
 });
 
@@ -80,7 +80,7 @@ it('the search for a bug, which ends when it is found', async () => {
   const found = await counted(() =>
     searched({ bug: 'ack-before-sync' }, given(storedFailure('ack-before-sync'))),
   );
-  expect(found).toMatchObject({ runs: 1, played: [168, 5_860] });
+  expect(found).toMatchObject({ runs: 1, played: [169, 5_878] });
 });
 
 it('also in an old release, which has other bugs', async () => {

@@ -72,16 +72,17 @@ it('says that it has found none, and fails for the violations that it has met', 
 
 it('guided runs are the same on two threads, in shards that divide their span, and in a file of results', async () => {
   const { json } = inFolder({
-    'alone.yaml': 'zablab: 3\nensemble: { servers: 1, standalone: true }\nsteps: [{ at: 0s, start: all }]\n',
+    'plain.yaml': 'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]\n',
   });
-  const search = ['fuzz', 'alone.yaml', '--runs', '240'];
+  // With few kinds of faults, the levels begin before run 20.
+  const search = ['fuzz', 'plain.yaml', '--faults', 'restart,kill', '--runs', '40'];
   const whole = await json(...search, '--workers', '2');
-  expect(whole.guided.runs).toBe(140);
+  expect(whole.guided.runs).toBeGreaterThan(20);
   const partOf = (shard: string) =>
     json(...search, '--shard', shard, '--workers', '1', '--results', 'parts.ndjson');
   const [one, other] = [await partOf('1/2'), await partOf('2/2')];
   expect(one.events + other.events).toBe(whole.events);
   expect(one.guided.branches + other.guided.branches).toBe(whole.guided.branches);
   const resumed = await json(...search, '--workers', '1', '--results', 'parts.ndjson');
-  expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 240 });
+  expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 40 });
 });

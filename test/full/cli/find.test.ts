@@ -74,8 +74,8 @@ it('guided runs are the same on two threads, in shards that divide their span, a
   const { json } = inFolder({
     'plain.yaml': 'zablab: 3\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]\n',
   });
-  // With few kinds of faults, the levels begin before run 20.
-  const search = ['fuzz', 'plain.yaml', '--faults', 'restart,kill', '--runs', '40'];
+  // With few kinds of faults, the levels begin before run 30.
+  const search = ['fuzz', 'plain.yaml', '--faults', 'restart,kill', '--runs', '60'];
   const whole = await json(...search, '--workers', '2');
   expect(whole.guided.runs).toBeGreaterThan(20);
   const partOf = (shard: string) =>
@@ -84,5 +84,5 @@ it('guided runs are the same on two threads, in shards that divide their span, a
   expect(one.events + other.events).toBe(whole.events);
   expect(one.guided.branches + other.guided.branches).toBe(whole.guided.branches);
   const resumed = await json(...search, '--workers', '1', '--results', 'parts.ndjson');
-  expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 40 });
+  expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 60 });
 });

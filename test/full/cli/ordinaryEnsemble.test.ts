@@ -218,9 +218,7 @@ it('lets a server with the id 0 join again after a cut', async () => {
     'zoo.cfg': cfgOf(...serverLines(0, 1, 2)),
   });
   expect((await type('run zero.yaml')).code).toBe(0);
-  expect((await type('fuzz zoo.cfg --runs 30 --bugs fixed --detail')).text).toContain(
-    '30 of 30 checked runs recovered',
-  );
+  expect((await type('fuzz zoo.cfg --runs 30 --bugs fixed --detail')).text).toContain('30 runs recovered');
 });
 
 it('plays on after endless votes until what a partition has held up arrives', async () => {

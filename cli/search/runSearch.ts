@@ -137,7 +137,7 @@ export async function runSearch(
     const { onAnswer, origin, isDetailed: isExact = false } = around;
     // With `find`, the answers would repeat the search, which has tried each fault.
     const asked = plan.isEachFault === true ? { ...plan, find: null } : plan;
-    const asking = { plan: asked, origin, events: done.events, pool, isInterrupted, isExact };
+    const asking = { plan: asked, origin, pool, isInterrupted, isExact };
     if (onAnswer) await unlessInterrupted(() => addAnswers(reports, { ...asking, onAnswer }, context));
     const account = together(
       stillIdle(done),

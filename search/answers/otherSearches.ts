@@ -7,7 +7,7 @@ import { knownBugsOfHarm } from '../damage/mistake.ts';
 import type { Examined, Found, SearchPlan } from '../driver.ts';
 import { beginsFault } from '../faultLimits.ts';
 import { type Precaution, precautionsFor, shifted, withoutProcedure } from '../fewest/alternatives.ts';
-import { LEVELS_MAX } from '../fewest/levelSearch.ts';
+import { EVENTS_OF_RUN, LEVELS_MAX } from '../fewest/levelSearch.ts';
 import { harmAfter, seedsWithHarm, withTimeToSpare } from '../fewest/windows.ts';
 import type { GuaranteeOptions } from '../guarantees/guaranteeSearch.ts';
 import { withEnsemble, withSteps } from '../../scenarios/story/parts.ts';
@@ -25,7 +25,6 @@ export interface Searching {
     readonly story?: Scenario;
     readonly cases?: readonly Case[] | undefined;
   };
-  readonly events: number;
   /** @returns What a user types to repeat it. */
   readonly commandOf?: (search: OtherSearch) => string | null;
   /** Does its runs with the seed of the plan. @returns Null if it was interrupted. */
@@ -85,6 +84,8 @@ type About<Topic> = Extract<OtherAnswer, { readonly about: Topic }>;
 
 /** For all these searches together. A limit in events gives the same answers on each machine. */
 const EVENTS = 2_500_000;
+/** Enough for the levels of a long procedure, or for the single faults and the levels of an ensemble that only starts. */
+const RUNS = 100;
 
 export class OtherSearches {
   private left = EVENTS;
@@ -211,7 +212,7 @@ export class OtherSearches {
   }
 
   /**
-   * A search has as many runs as come before the random ones, or twice as many as this search needed. Without the procedure it has one more
+   * A search has at least as many runs as this one needed, and twice as many if a random run found the harm. Without the procedure it has one more
    * level, and with bugs set aside all.
    * @returns The search, and its result for as long as it is not done.
    */
@@ -221,8 +222,8 @@ export class OtherSearches {
     const more = bugs.length > 0 ? LEVELS_MAX : Number(name === 'without-procedure');
     const maxFaults =
       level === null ? given.maxFaults : Math.min(given.maxFaults ?? LEVELS_MAX, LEVELS_MAX, level + more);
-    const runs =
-      level === null ? 2 * (found.group.first.index + 1) : (searching.plan.listed?.plannedRuns ?? 0);
+    const done = found.group.first.index + 1;
+    const runs = level === null ? 2 * done : Math.max(done, RUNS);
     const accept = [...new Set([...(given.accept ?? []), ...bugs])];
     const search = {
       name,
@@ -255,11 +256,9 @@ export class OtherSearches {
     name: OtherSearch['name'],
     bugs?: readonly string[],
   ): Promise<Result> {
-    const { harm: find, found, searching } = this;
+    const { harm: find, searching } = this;
     const { search, result } = this.planned(story, name, bugs);
-    const expected =
-      (searching.events * search.runs) /
-      Math.max(found.group.first.index + 1, searching.plan.listed?.runs ?? 0);
+    const expected = EVENTS_OF_RUN * search.runs;
     const tally = expected <= this.left ? await searching.play(search) : null;
     if (tally === null) return result;
     this.left -= tally.events;

@@ -120,7 +120,7 @@ function decisiveStep({ story, drawn: { kept } }: ExaminedFailure, harm: HarmNam
 
 function precautionFor(failure: ExaminedFailure, harm: HarmName, { plan, options }: Asking): Cause['remedy'] {
   if (failure.shrunk === null) return null;
-  const searching = { plan, options, events: 0, play: () => Promise.resolve(null) };
+  const searching = { plan, options, play: () => Promise.resolve(null) };
   const answer = new OtherSearches(failure, harm, searching)
     .briefAnswers()
     .find(({ about }) => about === 'precaution');

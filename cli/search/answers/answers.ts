@@ -19,8 +19,6 @@ import { type Answered, answerMessage, answersMessage } from './texts.ts';
 export interface Asking {
   readonly plan: SearchPlan & Partial<Campaign>;
   readonly origin: Origin | null;
-  /** Of the search that has found the harm. */
-  readonly events: number;
   readonly pool: WorkerPool;
   readonly isInterrupted: () => boolean;
   /** Adds how each answer was found, and works out the windows. Without it, the record gets no answers. */
@@ -73,7 +71,7 @@ function withAnswer(replays: Replays, answer: Answered, text: string): Replays {
   }
 }
 
-function searchingOf({ plan, origin, events, pool, isInterrupted }: Asking, context: Context): Searching {
+function searchingOf({ plan, origin, pool, isInterrupted }: Asking, context: Context): Searching {
   const { seed, savesThreads = false } = plan;
   const commandOf = ({ name, options: { story, find, verbs, maxFaults, accept }, runs }: OtherSearch) => {
     const saved = origin?.folder.keep(
@@ -105,7 +103,7 @@ function searchingOf({ plan, origin, events, pool, isInterrupted }: Asking, cont
     if (tally.fault !== null) throw errorOf(tally.fault);
     return isInterrupted() ? null : tally;
   }
-  return { plan, options: plan.options ?? {}, events, commandOf, play };
+  return { plan, options: plan.options ?? {}, commandOf, play };
 }
 
 /** @returns The field of `report.answers` that this answer fills or extends. */

@@ -8,7 +8,7 @@ import { answerMessage } from '../../../cli/search/answers/texts.ts';
 import { tell } from '../../../cli/terminal/language/message.ts';
 import { harmAfter, windowsOf } from '../../../search/fewest/windows.ts';
 import { folderWith, zablab } from '../../cli/terminal.ts';
-import { storySubject } from '../../../search/subjects/stories.ts';
+import { guaranteeSearch } from '../../../search/guarantees/guaranteeSearch.ts';
 
 const split = (moment: { at: string } | { after: string }, last = [1, 2]): Scenario => ({
   zablab: 3,
@@ -141,15 +141,13 @@ it('an outage counts even if the story has stopped the servers', () => {
 
 it('a run of a level is the same alone, as with --only, and after the earlier runs', async () => {
   const lastOf = async (...runs: number[]) => {
-    const subject = storySubject(
-      { ...split(COMMIT), steps: split(COMMIT).steps.slice(0, 3) },
-      { find: 'split-brain' },
-    );
+    const story = { ...split(COMMIT), steps: split(COMMIT).steps.slice(0, 3) };
+    const subject = guaranteeSearch({ story, seed: '1', find: 'split-brain' });
     const digests = [];
     for (const run of runs) digests.push((await subject.play(subject.draw(`1/${run}`))).digest);
     return digests.at(-1);
   };
-  expect(await lastOf(3)).toBe(await lastOf(0, 1, 2, 3));
+  expect(await lastOf(3)).toBe(await lastOf(1, 2, 3));
 });
 
 it('two leaders outlast the partition; with one, the ensemble heals', () => {

@@ -119,7 +119,7 @@ export async function inThisThread(
   let tally = NO_RUNS;
   for await (const chunk of fuzzLoop(subject, { campaign: seed, from: first, count: runs, endsAtFailure })) {
     tally = tallyOf(chunk);
-    if (hasFewest(tally, first + tally.runs, subject.listed) || !(await goesOn(tally))) break;
+    if (!(await goesOn(tally)) || hasFewest(tally, first + tally.runs, subject.listed)) break;
   }
   return tally;
 }

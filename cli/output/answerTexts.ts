@@ -23,9 +23,7 @@ function beatenText({ by, servers, own, theirs }: Beaten): string {
 }
 
 const passedOverText = ({ why, servers }: PassedOver): string =>
-  why === 'weight0'
-    ? `${names(servers)} cannot be elected with weight 0`
-    : `${names(servers)} voted in an older round, which does not count`;
+  `${names(servers)} ${{ weight0: 'cannot be elected with weight 0', lowerRound: 'voted in an older round, which does not count', notStarted: 'had newer data, but had not started' }[why]}`;
 
 function elected({ voters, beaten, passedOver = [] }: Election): string {
   const isById = beaten.length === 1 && beaten[0]?.by === 'leader';

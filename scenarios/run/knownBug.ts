@@ -5,12 +5,10 @@ import { DEFAULT_RELEASE, fixedIn, openBugs, type Release, rulesOfFixes } from '
 import type { Fault } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { faultsBehind } from '../story/resolve/resolveSteps.ts';
-import { verbsViolating } from '../story/verbs/faults.ts';
 import type { Failure } from './failure.ts';
-import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
-import { breaksAny, isStall, likeliestLast, symptomsIn, violatedIn } from './symptoms.ts';
+import { breaksAny, isStall, likeliestLast, symptomsIn, violatedIn, verbsBreaking } from './symptoms.ts';
 import { resumable } from './longRuns.ts';
 import { type Effects, graceEndUs, NOTHING, showing, withGrace } from './replays.ts';
 import { savedUs } from './savedStates.ts';
@@ -278,29 +276,21 @@ export function verbsBehind(
   budget = budgetOfBlame(),
   failedUs?: number,
 ): readonly string[] {
-  const harm = harmNames.find((name) => propertyOfHarm(name) === property);
   const faults = [
     ...run.steps.flatMap(({ action }) => (action.do === 'fault' ? [action] : [])),
     ...(run.inputs ?? []),
   ];
-  // A server that has lost data differs from one that still has them.
-  const rules =
-    harm === undefined
-      ? [property]
-      : [harm, ...(harm === 'different-data' ? (['lost-write'] as const) : [])].map(
-          (name) => ruleAgainst[name],
-        );
-  const verbsOf = (some: readonly Fault[]) => [
-    ...new Set(rules.flatMap((rule) => verbsViolating(rule, some))),
-  ];
-  const verbs = verbsOf(faults.flatMap(({ fault }) => faultsBehind(fault)));
+  const verbs = verbsBreaking(
+    property,
+    faults.flatMap(({ fault }) => faultsBehind(fault)),
+  );
   if (verbs.length === 0) return [];
   const sound = withFixes(switchedOff(run, variantsIn(run)), fixesIn(run));
   const method = { replay: showing({ names: [property], atUs: sound.untilUs }, budget), budget };
   const changes = [(story: Story) => story, ...OTHER_DELAYS.slice(0, OTHER_DELAYS.length / 3)];
   const showingIt = changes.find((change) => experiment(sound, change, method) === 'remains');
   if (showingIt === undefined) return [];
-  const isOfVerbs = (fault: Fault): boolean => verbsOf(faultsBehind(fault)).length > 0;
+  const isOfVerbs = (fault: Fault): boolean => verbsBreaking(property, faultsBehind(fault)).length > 0;
   const steps = sound.steps.map((step) =>
     step.action.do === 'fault' && isOfVerbs(step.action.fault) ? { ...step, action: NOTHING } : step,
   );

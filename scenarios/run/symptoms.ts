@@ -3,12 +3,23 @@ import { originOf } from '../../model/bugs/affected.ts';
 import { breaksByName } from '../../model/bugs/breaks.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import type { Protected } from '../../model/safetySteps.ts';
+import type { Fault } from '../../sim/index.ts';
+import { verbsViolating } from '../story/verbs/faults.ts';
 import { LEADERLESS, serverToReturn } from './failure.ts';
-import { propertyOfHarm } from './harm/harm.ts';
+import { harmNames, propertyOfHarm, ruleAgainst } from './harm/harm.ts';
 import type { ZabRun } from './runWith.ts';
 
 /** @param bug - Its name or a JIRA id. @returns Steps of the safety argument, and properties. */
 export const breaksOf = (bug: string): readonly string[] => breaksByName[originOf(bug)?.name ?? bug] ?? [];
+
+/** @param name - A property, or a harm. @returns The verbs of these faults whose records say that they can bring it about. */
+export function verbsBreaking(name: string, faults: readonly Fault[]): readonly string[] {
+  const harm = harmNames.find((known) => propertyOfHarm(known) === name);
+  // A server that has lost data differs from one that still has them.
+  const ofLoss = harm === 'different-data' ? [ruleAgainst['lost-write']] : [];
+  const rules = [harm === undefined ? name : ruleAgainst[harm], ...ofLoss];
+  return [...new Set(rules.flatMap((rule) => verbsViolating(rule, faults)))];
+}
 
 /** Which deadline a stuck ensemble misses first depends on its clients, so all of them count as one symptom. */
 export function isStall(name: string): boolean {

@@ -120,3 +120,19 @@ it.each([
 ])('the row %j and the name %j: %s', (cells, typed, fit) => {
   expect(fitOf(cells, typed)).toBe(fit);
 });
+
+it.each([
+  [
+    'a first name that also fits a student without a link',
+    [`Ann Lee,,${link('Ann')}`, 'Ann Wu,,'],
+    '? Ann Lee',
+  ],
+  ['the same words in another order', [`Li Wei,,${link('Li Wei')}`, `Wei Li,,${link('Wei Li')}`], '? Wei Li'],
+  [
+    'the link of a partner',
+    [`Bo Chen,Dan Roe,${link('Dan Roe')}`, `Eve Fox,Jo Kim,${link('Eve Fox')}`],
+    '✗ Bo Chen',
+  ],
+])('%s does not pass', async (_, rows, mark) => {
+  expect((await check({ 'class.csv': ['Name,Partner,Link', ...rows] })).marks).toContain(mark);
+});

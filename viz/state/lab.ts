@@ -207,8 +207,11 @@ export interface Act {
   setLesson(lesson: string | null): void;
   /** Shows a second run beside this one. */
   compare(beside: string | null): void;
-  /** Runs something else. By default it opens on its point: its question, its failure, or else its end. With `from`, a figure stays one. */
-  ask(request: RunRequest & Pick<Address, 'from'>, initialRow?: number | ((run: Replay) => number)): void;
+  /** Runs something else. By default it opens on its point: its question, its failure, or else its end. With `from`, a figure stays one; a file that the reader has opened ends it. */
+  ask(
+    request: RunRequest & Pick<Address, 'from'> & { readonly isOpened?: true },
+    initialRow?: number | ((run: Replay) => number),
+  ): void;
   /** The run that was asked for last, once it is shown. Null: it was refused, or another was asked for first. */
   outcome(): Promise<Replay | null>;
   /** Makes several changes one entry of the history of the browser: a new one by default. */

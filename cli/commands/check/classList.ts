@@ -75,8 +75,12 @@ const isName = (words: string, heading: string): boolean =>
   NAME_HEADING.test(heading) || !(NOT_A_NAME.test(heading || words) || SENTENCE.test(words));
 
 function namesInCells(cells: readonly string[], headings: readonly string[]): readonly string[] {
+  const hasNameColumn = headings.some((heading) => NAME_HEADING.test(heading));
   const names = cells.flatMap((cell, column) => {
-    const isOfName = linksIn(cell).length === 0 && isName(wordsIn(cell), headings[column] ?? '');
+    const heading = headings[column] ?? '';
+    // Beside the column of names, another name is that of another person, such as a partner.
+    const isOfOther = hasNameColumn && !NAME_HEADING.test(heading) && !/[\d@]/.test(cell);
+    const isOfName = linksIn(cell).length === 0 && !isOfOther && isName(wordsIn(cell), heading);
     return isOfName && WORD.test(wordsIn(cell)) ? wordsIn(cell).replaceAll(/\s+/g, ' ') : [];
   });
   return names.length > 0 ? names : cells.filter((cell) => linksIn(cell).length > 0).flatMap(nameBeforeLink);

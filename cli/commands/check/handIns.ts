@@ -5,7 +5,7 @@ import type { HandIn } from '../../../scenarios/story/link/handIn.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import type { CheckedFile } from './checkedFiles.ts';
 import type { ListRow } from './classList.ts';
-import { fitOf, identityOf, type NameFit } from './studentNames.ts';
+import { fitOf, identityOf, isReordered, type NameFit } from './studentNames.ts';
 import { checkMessage } from './texts.ts';
 
 /** A row with one of its links, or without any. */
@@ -27,6 +27,8 @@ export const placeOf = ({ file, line }: RowEntry): string => `${file.shown}:${li
 
 export class HandIns {
   private readonly entries: readonly HomeworkEntry[];
+  /** The rows of students who have handed in no link. */
+  private readonly absent: readonly RowEntry[];
   private readonly fits: ReadonlyMap<RowEntry, NameFit>;
   private readonly students: ReadonlyMap<RowEntry, string>;
   private readonly assigned: string | undefined;
@@ -38,6 +40,8 @@ export class HandIns {
     this.students = new Map(
       all.map((entry) => [entry, identityOf(entry.names.join(' ') || (entry.handIn?.student ?? ''))]),
     );
+    const present = new Set(this.entries.map((entry) => this.students.get(entry)));
+    this.absent = all.filter((row) => row.kind === 'student' && !present.has(this.students.get(row)));
     this.assigned = assigned;
   }
 
@@ -98,7 +102,12 @@ export class HandIns {
         checkMessage('check.copied', { student, place: placeOf(original) }),
       ];
     }
-    return counted[0] === entry ? null : ['wrong', checkMessage('check.secondAnswer', { homework })];
+    const [first = entry] = counted;
+    if (first === entry) return null;
+    // Li Wei and Wei Li may be two students.
+    return isReordered(first.names, entry.names)
+      ? ['unsure', checkMessage('check.sameName', { student, places: [placeOf(first)] })]
+      : ['wrong', checkMessage('check.secondAnswer', { homework })];
   }
 
   /** Students who type one name get one election, so each of their links fits each of their rows. */
@@ -106,13 +115,18 @@ export class HandIns {
     const { homework, student } = entry.handIn;
     const fit = this.fits.get(entry);
     if (fit === 'similar') return ['unsure', checkMessage('check.similarName', { student })];
-    const rivals = this.entries.filter(
+    const isWholeName = identityOf(student) === this.students.get(entry);
+    const absent = this.absent.filter(
+      (row) => !isWholeName && row.file === entry.file && fitOf(row.names, student) === 'same',
+    );
+    const namesakes = this.entries.filter(
       (other) =>
         other.handIn.homework === homework &&
         studentKey(other.handIn.student) === studentKey(student) &&
         this.fits.get(other) === fit &&
         this.students.get(other) !== this.students.get(entry),
     );
+    const rivals = [...namesakes, ...absent];
     return rivals.length === 0
       ? null
       : ['unsure', checkMessage('check.sameName', { student, places: rivals.map(placeOf) })];

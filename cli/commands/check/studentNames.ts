@@ -17,6 +17,16 @@ const wordsOf = (text: string): readonly string[] => studentKey(text).match(/[\p
 /** Equal for the spellings of one name: case, punctuation and the order of words do not count. */
 export const identityOf = (name: string): string => wordsOf(name).toSorted().join(' ');
 
+/** Whether two rows have the same words in another order. A comma, as in "Lovelace, Ada", says that they are turned round. */
+export function isReordered(cells: readonly string[], others: readonly string[]): boolean {
+  const [name, other] = [cells.join(' '), others.join(' ')];
+  return (
+    identityOf(name) === identityOf(other) &&
+    wordsOf(name).join() !== wordsOf(other).join() &&
+    !`${name}${other}`.includes(',')
+  );
+}
+
 const plainWordsOf = (text: string): readonly string[] =>
   wordsOf(
     text

@@ -72,7 +72,7 @@ export const english = {
   'check.similarName': (p: { student: string }) =>
     `cannot tell whether "${p.student}" in the link is this student`,
   'check.sameName': (p: { student: string; places: readonly string[] }) =>
-    `cannot tell this student from ${list(p.places, 'en')}: each has typed "${p.student}", and got the same election`,
+    `cannot tell this student from ${list(p.places, 'en')}: the name "${p.student}" fits each`,
   'check.unsure': (p: { why: string; isRight: boolean }) =>
     `${p.why} (the answer in the link is ${p.isRight ? 'right' : 'wrong'})`,
   'wrong.noHomework': () => '--homework needs a file with homework links',

@@ -16,7 +16,7 @@ function beatenText({ by, servers, own, theirs }: Beaten): string {
 }
 
 const passedOverText = ({ why, servers }: PassedOver): string =>
-  `${names(servers)} ${why === 'weight0' ? '的权重为 0，不能当选' : '的选票属于较早的轮次，不计入'}`;
+  `${names(servers)} ${{ weight0: '的权重为 0，不能当选', lowerRound: '的选票属于较早的轮次，不计入', notStarted: '的数据更新，但当时尚未启动' }[why]}`;
 
 function elected({ voters, beaten, passedOver = [] }: Election): string {
   const isById = beaten.length === 1 && beaten[0]?.by === 'leader';

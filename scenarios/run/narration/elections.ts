@@ -17,7 +17,8 @@ export interface Beaten {
 const UNWEIGHED = ['lowerRound', 'weight0'] as const;
 
 export interface PassedOver {
-  readonly why: (typeof UNWEIGHED)[number];
+  /** `notStarted`: it has newer data than the leader, and came after the election. */
+  readonly why: (typeof UNWEIGHED)[number] | 'notStarted';
   readonly servers: readonly ProcessId[];
 }
 
@@ -57,6 +58,7 @@ export class Elections {
     if (line.id === 'line.started' || line.id === 'line.roundStarted') {
       const { vote: own } = line.params;
       this.won.delete(node);
+      if (own !== null && !this.voters.has(node)) this.noteLate(node, own);
       if (own === null) this.voters.delete(node);
       else this.voters.set(node, { own, sinceRow: row, votesFor: own.leader, votedRow: row });
     } else if (line.id === 'line.voteChanged') {
@@ -76,6 +78,18 @@ export class Elections {
     else if (line.id === 'line.elected' && line.params.state === 'LEADING')
       this.won.set(node, this.electionOf(node, line.params.tally.voters));
     return line.id === 'line.leaderEstablished' ? this.of(node) : null;
+  }
+
+  private noteLate(server: ProcessId, vote: Vote): void {
+    for (const [leader, election] of this.won) {
+      const own = this.voters.get(leader)?.own ?? vote;
+      if ((vote.peerEpoch - own.peerEpoch || vote.zxid - own.zxid) <= 0) continue;
+      const { passedOver = [] } = election;
+      const late = passedOver.find(({ why }) => why === 'notStarted');
+      const servers = [...(late?.servers ?? []), server];
+      const rest = passedOver.filter((group) => group !== late);
+      this.won.set(leader, { ...election, passedOver: [...rest, { why: 'notStarted', servers }] });
+    }
   }
 
   private noteVote(server: ProcessId, from: ProcessId, why: PassedOver['why'] | null): void {

@@ -140,3 +140,12 @@ it('a pasted text that is no story is refused, and a field keeps what is pasted 
     expect(await digestOn(page)).toBe(digest);
   });
 });
+
+it('a story that is pasted into Break a rule opens without the controls of that lesson', async () => {
+  await opener.onPage('#lesson=break', async (page) => {
+    await page.getByRole('button', { name: 'Find a failure' }).waitFor();
+    await paste(page, LOSES_WRITE);
+    await expect.poll(() => page.url()).toContain('file=');
+    expect(page.url()).not.toContain('layers=');
+  });
+});

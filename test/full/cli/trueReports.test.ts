@@ -178,15 +178,14 @@ it('of two steps that ask for the same, the one that was refused is named', asyn
 
 it('a violation is not blamed on the bug behind a later harm', async () => {
   expect(await typed('run vote-ignores-zxid --set variants=vote-ignores-zxid,ack-before-sync')).toMatch(
-    /bug vote-ignores-zxid .* another cause than the harm: ack-before-sync/,
+    /another cause than the harm: ack-before-sync .* bug vote-ignores-zxid /,
   );
 });
 
-it('the bug that breaks the false step is named, and open bugs are not called injected', async () => {
+it('the bug of each false step is named, and open bugs are not called injected', async () => {
   const out = await typed('run twoBugs.yaml');
-  // The fix of ZOOKEEPER-1549 also ends the difference: both servers then lack the committed write.
-  expect(out).toMatch(/although its log had 1\.4\..* bug ZOOKEEPER-4394/);
-  expect(out).not.toContain('ZOOKEEPER-1549');
+  expect(out).toMatch(/stayed in the snapshot .* although its log had 1\.4\./);
+  expect(out).toMatch(/bug ZOOKEEPER-1549, .* also needs ZOOKEEPER-4394/);
   expect(out).toContain('fixes: restart-forgets-pending, gapsRefused');
   expect(out).not.toContain('Injected bug');
 });
@@ -290,7 +289,9 @@ it.each(['en', 'zh-CN'])('a green search of many claims has at most 8 lines, in 
 
 it('the bugs that "all" accepts are named', async () => {
   const { out } = await zablab(
-    'fuzz one-write --bugs as-released --faults failDisk --runs 20 --workers 1 --accept all'.split(' '),
+    'fuzz one-write --bugs as-released --faults failDisk --runs 20 --workers 1 --accept all --detail'.split(
+      ' ',
+    ),
   );
   expect(out).toMatch(/accepted: (?!known bugs)\S+/);
 });

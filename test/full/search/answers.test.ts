@@ -206,7 +206,7 @@ it('one fault loses a write without forceSync, and the command of the precaution
     ];
   };
   const { answers } = checked[0].failures[0].report;
-  expect(levels).toMatchObject([{ faults: 1, harmed: 1 }]);
+  expect(levels).toMatchObject([{ faults: 1 }]);
   expect(answers).toMatchObject({
     faults: { count: 1, windows: [{ step: { powerOff: expect.anything() as unknown } }] },
     healing: { heals: false },

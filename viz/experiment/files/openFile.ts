@@ -47,7 +47,7 @@ export async function open(
     act.setLesson(null);
     act.compare(null);
     act.setView('run');
-    act.ask({ source, seed: null, settings: {}, interventions: [] });
+    act.ask({ source, seed: null, settings: {}, interventions: [], isOpened: true });
   });
   if ((await act.outcome()) === null) return { kind: 'notShown', why: notice.peek() };
   return { kind: 'opened', isLinkable, isOtherRun };

@@ -53,8 +53,7 @@ export const chinese: Translation<typeof english> = {
   'check.whichHomework': (p) =>
     `回答作业 ${p.assigned.join('、')} 的学生一样多；请用 --homework 指明你布置的作业`,
   'check.similarName': (p) => `无法判断链接中的“${p.student}”是不是这位学生`,
-  'check.sameName': (p) =>
-    `无法区分这位学生与 ${p.places.join('、')}：他们都输入了“${p.student}”，得到的是同一道题`,
+  'check.sameName': (p) => `无法区分这位学生与 ${p.places.join('、')}：名字“${p.student}”与他们都相符`,
   'check.unsure': (p) => `${p.why}（链接中的答案${p.isRight ? '正确' : '错误'}）`,
   'wrong.noHomework': () => '--homework 需要一个含有作业链接的文件',
   'check.exercise': (p) =>

@@ -7,6 +7,7 @@
 export const SLOW = [
   'test/full/**/*.test.ts',
   'test/apps/serve/longRun.test.ts',
+  'test/cli/fuzzSteps.test.ts',
   'test/cli/outputOptions.test.ts',
   'test/cli/reasons.test.ts',
   'test/cli/shortReports.test.ts',
@@ -14,6 +15,7 @@ export const SLOW = [
   'test/failures/oneLayout.test.ts',
   'test/invariants/details.test.ts',
   'test/model/properties/excusedWaits.test.ts',
+  'test/search/eachFault.test.ts',
   'test/search/reportFacts.test.ts',
   'test/viz/gallery.test.ts',
 ];

@@ -54,6 +54,7 @@ export const NIGHTLY = [
   'browser/links',
   'browser/longLinks',
   'browser/motions',
+  'browser/nothingHidden',
   'browser/oneTab',
   'browser/projected',
   'browser/stories',

@@ -1,4 +1,4 @@
-/** Every search: it counts the runs, continues and shrinks their failures, and finds the bug behind each (docs/decisions/0060-one-path-from-options-to-report.md). */
+/** Every search: it counts the runs, continues and shrinks their failures, and finds the bug behind each (docs/design/search.md). */
 import type { Account } from '../scenarios/run/account/account.ts';
 import { ADDED_SEEN } from '../scenarios/run/account/steps.ts';
 import type { HarmName } from '../scenarios/run/harm/harm.ts';

@@ -1,4 +1,7 @@
-/** Which faults a search may add to a run, and how many (docs/decisions/0067-limits-on-faults.md). */
+/**
+ * Which faults a search may add to a run, and how many. The limits are applied where each step passes, so a new generator cannot forget them.
+ * They count steps, as a reader of the story does: to the kernel, a restart of one side is a fault for each server.
+ */
 import { RandomChoices } from '../scenarios/run/randomChoices.ts';
 import type { AuthoredAction, AuthoredStep } from '../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../scenarios/story/authored/scenario.ts';

@@ -29,10 +29,8 @@ type Start = (port: number) => Server;
 
 const startSimulated: Start = (port) => {
   const options = ['serve', '--servers', '1', '--port', String(port)];
-  // With this variable, Node 20 reads certificates for 60 ms before it starts any program.
-  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
   return serverOf(
-    spawn(process.execPath, [program, ...options], { stdio: ['pipe', 'ignore', 'inherit'], env }),
+    spawn(process.execPath, [program, ...options], { stdio: ['pipe', 'ignore', 'inherit'] }),
     port,
   );
 };

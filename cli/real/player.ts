@@ -1,4 +1,4 @@
-/** Makes real servers follow the cues of one run. docs/internals/test-driver.md says how, and decision 0052 why. */
+/** Makes real servers follow the cues of one run. docs/internals/test-driver.md says how, and docs/design/model.md why. */
 import { negotiatedTimeout } from '../../model/server/sessions/connecting.ts';
 import { setImmediate } from 'node:timers/promises';
 import type { Cue, CueOf } from '../../apps/conform/lockstep/cue.ts';

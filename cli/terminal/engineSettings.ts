@@ -1,4 +1,4 @@
-/** Settings of V8 (docs/decisions/0015). They hold for a whole process, so they are changed only in that of the command. */
+/** Settings of V8. They hold for a whole process, so they are changed only in that of the command. */
 
 const inlineLess = '--max-inlined-bytecode-size-cumulative=200';
 

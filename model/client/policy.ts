@@ -1,4 +1,7 @@
-/** The parameters of the session client. Stored runs depend on each value (docs/decisions/0020-one-session-client.md). */
+/**
+ * The parameters of the session client. Stored runs depend on each value. Stories and programs share one state machine, so that their rules
+ * for reconnection, retries and watches cannot disagree.
+ */
 
 export type ClientTimer = 'retry' | 'silence' | 'ping' | 'expiry';
 

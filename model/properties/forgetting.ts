@@ -1,5 +1,5 @@
 /**
- * What a long run need not remember, if no fault will damage a disk (docs/decisions/0053).
+ * What a long run need not remember, if no fault will damage a disk.
  *
  * A transaction is settled once every server has applied it, and would have it again after a power failure. No server goes back beyond that, so
  * the checks forget what is settled. The servers forget what lies before the snapshots from which they would start.

@@ -20,7 +20,7 @@ interface Ghost {
 
 /**
  * Two may lead at once, in different epochs: one does not know yet that it has been replaced. And FastLeaderElection may well elect two in one
- * round (docs/decisions/0002).
+ * round.
  *
  * Source: Leadership 1 and 2 of the Zab TLA+ specifications.
  */

@@ -22,7 +22,7 @@ interface Ghost {
 /**
  * A lemma about phase 0. Over time two servers may well lead in one round: 3 decides, and 1 and 2, still in their last wait, hear of 4 and elect
  * it. Then 3 has lost its quorum. What must not be is that both are backed at once. A leader that was content with less than a quorum is backed
- * by those that elected it (docs/decisions/0002).
+ * by those that elected it.
  */
 export const oneBackedLeader = {
   name: 'one elected leader per round',

@@ -1,4 +1,4 @@
-/** What happens after the end of a story (docs/decisions/0081-one-language-and-one-end.md). */
+/** What happens after the end of a story. */
 import { endsOfFaults } from '../story/resolve/resolveSteps.ts';
 import type { ZabRun } from './runWith.ts';
 

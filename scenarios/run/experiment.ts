@@ -1,4 +1,4 @@
-/** "Does the story still fail with this change?" Each such question is an experiment (docs/decisions/0073-one-experiment.md). */
+/** "Does the story still fail with this change?" Each such question is an experiment (docs/design/reports.md). */
 import type { RunDescription } from '../story/resolve/resolved.ts';
 import { type Played, type PlayOptions, playStory } from './play.ts';
 import type { ZabRun } from './runWith.ts';

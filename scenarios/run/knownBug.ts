@@ -146,7 +146,7 @@ const DELAYS_OF_BLAME = OTHER_DELAYS.filter((_, at) => [1, 4, 9, 16].includes(at
 
 /**
  * The fix of any bug changes the timing, and may so prevent an effect by chance. So a bug is blamed only if it breaks what has gone wrong in
- * this run, and if the effect stays away under other delays (docs/decisions/0080-the-safety-argument.md).
+ * this run, and if the effect stays away under other delays.
  *
  * @param found - Of `bugsBehind`. @returns Those of them that are to blame, or else another bug of the run that is.
  */

@@ -1,4 +1,4 @@
-/** What an operator asks about a harm. Each answer comes from replays or from searches (docs/decisions/0069-the-fewest-faults.md). */
+/** What an operator asks about a harm. Each answer comes from replays or from searches. */
 import { stepNumbersOf } from '../subjects/cases.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';

@@ -1,4 +1,4 @@
-/** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/decisions/0080-the-safety-argument.md). */
+/** Explains a harm to data by the step of ZAB's safety argument that is false in its run (docs/design/reports.md). */
 import type { HarmFacts, HarmSeen, LostWrite, SplitBrain } from '../../scenarios/run/harm/harm.ts';
 import { withDefences } from './defences.ts';
 import type { Past } from './past.ts';

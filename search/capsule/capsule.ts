@@ -1,7 +1,7 @@
 /**
  * A failure as one value: the story, the breach, and all random decisions and faults up to then, each
  * identified by its meaning. With them the failure can be reproduced after the code has changed, when the
- * seed alone would give another run (docs/decisions/0006-capsules.md).
+ * seed alone would give another run.
  */
 import { type Anchor, type Fault, HASH_BLOCK_EVENTS, type PlanStep } from '../../sim/index.ts';
 import { decisionText } from '../../scenarios/story/syntax/decisionText.ts';

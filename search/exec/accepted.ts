@@ -1,4 +1,8 @@
-/** Failures of a command that are known, as a committed file lists them (docs/decisions/0040-accepted-failures.md). */
+/**
+ * Failures of a command that are known, as a committed file lists them. An entry must match next week and on another machine, and hide nothing
+ * else. So it names what the report groups by, and no run, seed or trigger: those change with each request that a test gains, and with each
+ * race between its threads.
+ */
 import { partsOf } from './errorMessage.ts';
 import { shownFault } from './sweep.ts';
 import { fits } from '../../scenarios/text/glob.ts';

@@ -1,7 +1,7 @@
 /**
  * The event in which a bug acts. The run is repeated with a fix that takes effect from some event on. If a fix from event N on prevents the
  * failure, and one from N + 1 on does not, then the bug has made the difference in event N. The first difference between the runs with and
- * without the bug would not do: most bugs act many times without harm (docs/decisions/0046-the-report-of-a-failure.md).
+ * without the bug would not do: most bugs act many times without harm.
  */
 import { zab } from '../../model/index.ts';
 import { variantsOfRules } from '../../model/bugs/ownRules.ts';

@@ -1,6 +1,6 @@
 /**
  * Symmetry of servers. Ids decide elections, but a leader that broadcasts treats its learners alike. So while no election can come, two
- * states that differ only in which learner has come how far are one state (docs/decisions/0017).
+ * states that differ only in which learner has come how far are one state.
  */
 import type { Server } from '../../model/index.ts';
 import type { LeaderRole } from '../../model/server/roles/leaderRole.ts';

@@ -1,4 +1,4 @@
-/** Searches a user's story for harms with one fault, then with two, and so on (docs/decisions/0069-the-fewest-faults.md). */
+/** Searches a user's story for harms with one fault, then with two, and so on (docs/design/search.md). */
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { ProcessId } from '../../sim/index.ts';

@@ -1,4 +1,7 @@
-/** Lists the single faults of a user's story, and plays them (docs/decisions/0075-each-single-fault.md). */
+/**
+ * Lists the single faults of a user's story, and plays them. The list follows from the story and the seed, so each thread and each machine can
+ * compute it again and play any part of it.
+ */
 import { propertyRecords } from '../../model/properties/all.ts';
 import { hasStopped } from '../../scenarios/run/account/waits.ts';
 import { harmNames, propertyOfHarm, ruleAgainst } from '../../scenarios/run/harm/harm.ts';

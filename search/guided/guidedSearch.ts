@@ -1,4 +1,4 @@
-/** The search with feedback: each branch continues a rare state of an earlier one with a few faults (docs/decisions/0045-a-search-that-learns.md). */
+/** The search with feedback: each branch continues a rare state of an earlier one with a few faults (docs/design/search.md). */
 import type { ProcessId, SeenObservation } from '../../sim/index.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';

@@ -1,4 +1,7 @@
-/** A search whose stories a beginner can follow: a few voters with the default settings (docs/decisions/0070-a-search-in-the-page.md). */
+/**
+ * A search whose stories a beginner can follow: a few voters with the default settings. The default search would show reconfigurations, two
+ * voters or damaged disks. No move knows the bug that is searched for.
+ */
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { servingServers } from '../../scenarios/run/outages/service.ts';
 import type { RandomChoices } from '../../scenarios/run/randomChoices.ts';

@@ -1,6 +1,7 @@
 /**
- * Makes a search say what its runs show about split brain (docs/decisions/0049). The runs keep their stories and digests. One with two
- * established leaders is played a second time, with clients on both sides.
+ * Makes a search say what its runs show about split brain. The runs keep their stories and digests. One with two
+ * established leaders is played a second time, with clients on both sides. A fork at the overlap would not do, because the old leader can
+ * no longer open a session.
  */
 import type { EnsembleConfig } from '../../model/index.ts';
 import { type Played, playStory } from '../../scenarios/run/play.ts';

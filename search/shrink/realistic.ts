@@ -1,4 +1,8 @@
-/** Shrinks to a story that could happen to an operator, and only then to a short one (docs/decisions/0068-a-realistic-story.md). */
+/**
+ * Shrinks to a story that could happen to an operator, and only then to a short one. The shortest story often has one voter, two restarts in
+ * one instant, or constant delays. It cannot be repaired afterwards, because it has lost the servers and the gaps that a realistic story
+ * needs.
+ */
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { others, switchedOff, variantsIn } from '../../scenarios/story/resolve/fixes.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';

@@ -1,4 +1,4 @@
-/** A failure is accepted if its run passes with the accepted bugs fixed (docs/decisions/0065-accepted-bugs.md). */
+/** A failure is accepted if its run passes with the accepted bugs fixed. */
 import { type Account, badIn, type Entry } from '../../scenarios/run/account/account.ts';
 import { experiment } from '../../scenarios/run/experiment.ts';
 import { budgetOfBlame, bugsBehind, graceEndUs, knownBugWithin } from '../../scenarios/run/knownBug.ts';

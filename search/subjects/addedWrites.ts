@@ -1,4 +1,7 @@
-/** What a claim sees of the requests that a search adds (docs/decisions/0064-claims-in-the-search-of-a-story.md). */
+/**
+ * What a claim sees of the requests that a search adds. A sound claim may count writes or list znodes. Hiding the added requests would not do,
+ * since zxids and versions still show them. So the faults of a run are played a second time without them.
+ */
 import type { ZabProcess } from '../../model/index.ts';
 import { HELD, type Property } from '../../sim/index.ts';
 import { isViolation } from '../../scenarios/run/ownFinding.ts';

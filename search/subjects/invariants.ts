@@ -1,4 +1,4 @@
-/** The search of a story, with claims of the user. They change none of its runs (docs/decisions/0064-claims-in-the-search-of-a-story.md). */
+/** The search of a story, with claims of the user. They change none of its runs. */
 import type { ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import { type Entry, isWarning, together } from '../../scenarios/run/account/account.ts';

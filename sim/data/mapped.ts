@@ -1,6 +1,6 @@
 /**
  * Tuned: once V8 has optimized a function, `map` in it returns lists of another internal kind. All compiled code that reads such a list
- * is then discarded, for some lists dozens of functions. Use this for lists that a run keeps (docs/decisions/0015).
+ * is then discarded, for some lists dozens of functions. Use this for lists that a run keeps.
  *
  * @returns The same as `list.map(change)`.
  */

@@ -1,6 +1,5 @@
 /**
- * Tuned: where a spread sees records of many shapes, Node 20 gives each result a shape of its own, and every later read of it takes the
- * slowest path. A random run spent a twentieth of its time so (docs/decisions/0015).
+ * Tuned: where one line copies records of many shapes, `Object.assign` is faster than a spread.
  *
  * @returns The same as `{ ...first, ...second }`.
  */

@@ -38,7 +38,7 @@ export type EventKind = (typeof EVENT)[keyof typeof EVENT];
 
 /**
  * One event that waits in the queue. Always write all fields, in this order, in one literal: then all events have the same shape in V8, and
- * the queue and the dispatch stay fast (see docs/decisions/0001).
+ * the queue and the dispatch stay fast.
  */
 export interface PendingEvent {
   /** Virtual microseconds. */

@@ -3,7 +3,7 @@
  *
  * Tuned: messages, hand-overs and disk operations are mostly due within milliseconds. They wait in a timing wheel, a ring of buckets with a
  * short sorted list in each, where adding and taking cost the same however many wait. Later events, mostly time-outs, wait in a heap. The lists
- * are linked by indices in plain arrays, which a fork copies quickly (docs/decisions/0001).
+ * are linked by indices in plain arrays, which a fork copies quickly.
  */
 import { type PendingEvent, precedes } from './event.ts';
 import { addToHeap, removeFirstOfHeap } from './eventHeap.ts';

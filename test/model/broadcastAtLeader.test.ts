@@ -125,7 +125,7 @@ describe('processAck', () => {
     expect(outstandingOf(talk)).toEqual(['1.2']); // Until another ACK of 1.2.
   });
 
-  it('counts each server once; what one is sent again it must acknowledge again (decision 0005)', () => {
+  it('counts each server once; what one is sent again it must acknowledge again', () => {
     const talk = acks(proposes(leading(five)), 1, z(1));
     hangsUp(talk, 1);
     expect(leaderOf(talk).proposals.outstanding).toMatchObject([{ acks: [1] }]);

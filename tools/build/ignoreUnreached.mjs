@@ -1,4 +1,4 @@
-// Keeps the code that no entry reaches out of the package. It stays in `dist`, where tests run it (docs/decisions/0091).
+// Keeps the code that no entry reaches out of the package. It stays in `dist`, where tests run it.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 

@@ -1,7 +1,10 @@
 /**
  * The machine on which the recordings were made, as random delays: two busy cores, loopback, one JVM for each
- * server, a log that is not forced to disk. docs/decisions/0004-the-machine-of-the-recordings.md explains the
- * numbers.
+ * server, a log that is not forced to disk.
+ *
+ * A capture does not say how long messages, threads and disks took, so each seed draws them. The ranges are those between the log lines of
+ * the captured 3.8.0 servers, by role and phase. They have no exponential tails, because every seed must have settled when the recorder
+ * looked. The time that a JVM needs is added where a main thread waits for its disk: from outside, it makes no difference which thread was slow.
  */
 import type { Latency, WorldOptions } from '../../sim/index.ts';
 

@@ -1,4 +1,4 @@
-/** The few causes by which a failure is played. They are chosen among those of `zablab explain` (docs/decisions/0078-a-failure-is-played-by-its-causes.md). */
+/** The few causes by which a failure is played. They are chosen among those of `zablab explain`. */
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import type { Language } from '../../scenarios/text/language.ts';

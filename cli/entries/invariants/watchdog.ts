@@ -1,6 +1,6 @@
 /**
  * Ends the process of a test whose code never returns, with its seed and place. That code is a closure in the thread of the test,
- * and V8 cannot stop it and let the thread continue (docs/decisions/0025).
+ * and V8 cannot stop it and let the thread continue.
  */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';

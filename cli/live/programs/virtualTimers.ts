@@ -1,4 +1,7 @@
-/** The timers of Node in virtual time, for code that a program calls. They are timers of its host (docs/decisions/0025). */
+/**
+ * The timers of Node in virtual time, for code that a program calls. They are timers of its host. One queue thus orders them with messages and
+ * faults. A library of fake timers would have a clock of its own, and only one for all tests of a process.
+ */
 import assert from 'node:assert';
 import timers from 'node:timers';
 import promised from 'node:timers/promises';

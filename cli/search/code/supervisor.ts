@@ -1,4 +1,4 @@
-/** Runs a module of the user in threads, and ends a thread whose code never returns (docs/decisions/0025). */
+/** Runs a module of the user in threads, and ends a thread whose code never returns (docs/design/clients.md). */
 import { Worker } from 'node:worker_threads';
 import type { Bundle } from '../../live/programs/bundle.ts';
 import { placesInBundle } from '../../live/programs/places.ts';

@@ -1,4 +1,4 @@
-/** A command as the subject of a search (docs/decisions/0035-commands-as-subjects.md). */
+/** A command as the subject of a search (docs/design/clients.md). */
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import { writeIntervention } from '../../../scenarios/story/intervention/writeIntervention.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
@@ -196,7 +196,7 @@ export class CommandSearch {
 
   /**
    * After an outage the servers keep a session that its client has given up. A test cannot have assumed anything about that if it survives
-   * a plain expiry, short or long, at the same request (docs/decisions/0035-commands-as-subjects.md).
+   * a plain expiry, short or long, at the same request.
    *
    * @returns The endings of a run that only this state explains.
    */

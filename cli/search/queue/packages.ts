@@ -1,5 +1,5 @@
 /**
- * BullMQ and its Redis client. They are optional (docs/decisions/0016), so they are loaded when a queue is used, and only the
+ * BullMQ and its Redis client. They are optional, so they are loaded when a queue is used, and only the
  * parts that are used here are declared.
  */
 import { InputError } from '../../terminal/errors.ts';

@@ -1,6 +1,6 @@
 /**
  * Workers on other machines: each chunk of runs is a job in Redis. Redis may lose any part of a job, after a crash or by
- * eviction, so the campaign keeps the list of its jobs and adds those again that are gone (docs/decisions/0026).
+ * eviction, so the campaign keeps the list of its jobs and adds those again that are gone.
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,6 +1,6 @@
 /**
  * Stands between a client process and its connections, once a fault has named one of its clients. The client itself is unchanged: it sees
- * connections that close and replies that do not come (docs/decisions/0034-faults-of-clients.md).
+ * connections that close and replies that do not come.
  */
 import type { ConnectionId, Input, ProcessId } from '../../../sim/index.ts';
 import type { ZabMessage } from '../../server/message.ts';

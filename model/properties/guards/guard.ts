@@ -1,6 +1,6 @@
 /**
  * Local checks of the guards of the protocol. Each judges what one server has sent or stored by what it had received, and calls none of
- * the rule's code: see docs/decisions/0062-a-check-for-each-guard.md.
+ * the rule's code. A wrong guard often does harm only after a second race, so the properties of the whole ensemble rarely notice it.
  */
 import type { PropertyDefinition, SeenObservation } from '../../../sim/index.ts';
 import { type Call, lastCall } from '../../../sim/replay/lastCall.ts';

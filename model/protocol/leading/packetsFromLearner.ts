@@ -132,7 +132,7 @@ function readEarlyPacket(self: Server, handler: LearnerHandler, packet: QuorumPa
 
 /**
  * Whether the learner is being synchronised again on a newer connection. A late acknowledgement on this one is as outdated as those that
- * `withdrawAcks` takes back. ZooKeeper counts it: see docs/decisions/0005.
+ * `withdrawAcks` takes back. ZooKeeper counts it, and so does the variant `ack-outlives-log`.
  */
 function isSuperseded(self: Server, { sid, connection }: LearnerHandler): boolean {
   const newest = leaderRole(self).handlers.findLast((other) => other.sid === sid && other.isForwarding);

@@ -101,7 +101,7 @@ const diffTo = (max: Zxid): Pick<SyncDecision, 'mode' | 'zxid' | 'records' | 'se
 /**
  * What the committed log no longer has may still be in the log on disk. It is read from the beginning of the file that could hold the peer's
  * zxid; if that file begins beyond it nothing proves that there is no gap before. Where a snapshot has left a gap inside the log, ZooKeeper
- * sends what lies on both sides of it (ZOOKEEPER-2099); here only the variant does, see docs/decisions/0005.
+ * sends what lies on both sides of it (ZOOKEEPER-2099); here only the variant does.
  */
 function fromDisk(
   peer: Zxid,

@@ -153,7 +153,7 @@ function startForwarding(self: Server, handler: LearnerHandler, seen: Zxid, out:
 
 /**
  * An acknowledgement of a transaction that the learner will be sent again no longer counts: a TRUNC may cut the transaction from its log first, and
- * it will acknowledge it again. ZooKeeper keeps the old acknowledgement, and may commit what is on a single disk: see docs/decisions/0005.
+ * it will acknowledge it again. ZooKeeper keeps the old acknowledgement, and may commit what is on a single disk (`ack-outlives-log`).
  */
 function withdrawAcks(self: Server, { sid }: LearnerHandler, seen: Zxid): void {
   const { proposals } = leaderRole(self);

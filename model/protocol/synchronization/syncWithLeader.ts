@@ -105,7 +105,7 @@ function receiveSnapshot(self: Server, { zxid, tree }: PacketOf<'snap'>, out: Za
  *
  * ZooKeeper cuts after the first record that is at `zxid` or beyond, so where `zxid` is not in the log, because it only begins an epoch, one
  * record too many survives; and it loads a newer snapshot, if there is one, with effects that were never committed (ZOOKEEPER-1549). The
- * variants `trunc-keeps-next` and `ZOOKEEPER-1549` do the same; docs/decisions/0005 says why the model does not by default.
+ * variants `trunc-keeps-next` and `ZOOKEEPER-1549` do the same.
  *
  * Source: `FileTxnLog.truncate`, `ZKDatabase.truncateLog`.
  */

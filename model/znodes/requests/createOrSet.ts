@@ -1,6 +1,6 @@
 /**
  * The `write` of stories: one transaction that sets a znode, or creates it with its missing parents. ZooKeeper has no such request. It is
- * checked and applied as the `setData` or the `create`s that it stands for (`docs/decisions/0012-one-namespace.md`).
+ * checked and applied as the `setData` or the `create`s that it stands for.
  */
 import { type Application, applyTransaction } from '../tree/applyTransaction.ts';
 import { type DataTree, OPEN_ACL, parentOf, pathsDownTo, znodeAt } from '../tree/dataTree.ts';

@@ -1,6 +1,6 @@
 /**
  * The account of a run or a search: what was asked, and what happened to each of it. `verdictOf` is the only place that decides
- * a pass (docs/decisions/0039-a-pass-needs-evidence.md).
+ * a pass (docs/design/stories.md).
  */
 import type { LocalText } from '../../text/language.ts';
 import type { Message } from '../../text/message.ts';

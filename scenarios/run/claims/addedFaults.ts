@@ -1,4 +1,7 @@
-/** Whether the faults that a search has added leave no sound quorum (docs/decisions/0066-what-excuses-a-wait.md). */
+/**
+ * Whether the faults that a search has added leave no sound quorum. Only that stops the time of a wait. If each added fault set the time back
+ * to zero, a fault on an unused link would hide a slow failover.
+ */
 import { containsQuorum, type Server } from '../../../model/index.ts';
 import { pendingOf } from '../../../model/server/roles/reconfigState.ts';
 import type { Fault, Injected, Thing } from '../../../sim/faults/fault.ts';

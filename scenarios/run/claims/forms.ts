@@ -1,4 +1,4 @@
-/** The claims that a user can state. Each is plain data with a function that gives true or false (docs/decisions/0058-claims.md). */
+/** The claims that a user can state. Each is plain data with a function that gives true or false (docs/design/stories.md). */
 import { micros } from '../../story/syntax/latencyText.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { described, wrongArgument } from '../../text/mistakes/wrongArgument.ts';

@@ -1,6 +1,6 @@
 /**
- * A sentence states the fields of its own trace entry. Each further clause is a remark, and is printed only if its predicate holds
- * (docs/decisions/0077-a-remark-needs-a-predicate.md). The predicates here are tested at the end of the event of their entry.
+ * A sentence states the fields of its own trace entry. Each further clause is a remark, and is printed only if its predicate holds.
+ * The predicates here are tested at the end of the event of their entry.
  */
 import { containsQuorum, type QuorumSystem } from '../../../model/configuration/quorum.ts';
 import {

@@ -1,4 +1,4 @@
-/** For each server that does not serve: what it waits for, and why its last attempts failed (docs/decisions/0072-each-wait-has-a-reason.md). */
+/** For each server that does not serve: what it waits for, and why its last attempts failed. */
 import { ELECTION_PORT, QUORUM_PORT } from '../../../model/configuration/ports.ts';
 import { containsQuorum, isQuorumOf, isServing, isVoter, type Server } from '../../../model/index.ts';
 import { linkTo } from '../../../model/protocol/connections/link.ts';

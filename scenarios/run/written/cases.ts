@@ -1,4 +1,4 @@
-/** Makes plain stories of one that has `roll`, `sites`, `forEach` or `zooCfgFile` (docs/decisions/0081-one-language-and-one-end.md). */
+/** Makes plain stories of one that has `roll`, `sites`, `forEach` or `zooCfgFile` (docs/design/stories.md). */
 import { storyWithoutSecrets } from '../../story/resolve/withoutSecrets.ts';
 import { containsQuorum, quorumSystemOf, weightOf } from '../../../model/index.ts';
 import { writableLeader } from '../outages/service.ts';

@@ -1,4 +1,4 @@
-/** Replaces each `roll`, and each `zooCfgFile` of a step, by plain steps (docs/decisions/0074-waits-and-rolls.md). */
+/** Replaces each `roll`, and each `zooCfgFile` of a step, by plain steps. */
 import { isLoopback, isWildcard } from '../../../model/configuration/zooCfg/address.ts';
 import { writableLeader } from '../outages/service.ts';
 import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';

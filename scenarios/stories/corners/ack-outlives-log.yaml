@@ -14,7 +14,7 @@ answer:
     Only the leader, 3: 1 had removed the write again when its old ACK was counted. When 3 stops, the write is lost,
     although the client had its answer.
   zh-CN: 只有领导者 3：旧的 ACK 被计入时，1 已经删去了这次写入。3 停止后，写入就丢失了，尽管客户端已被告知成功。
-source: Leader.processAck (acknowledgements by sid), LearnerHandler.syncFollower; docs/decisions/0005
+source: Leader.processAck (acknowledgements by sid), LearnerHandler.syncFollower
 bugs: fixed
 ensemble: { servers: 3, tickTime: 500, variants: [ack-outlives-log], clientExpiry: false }
 network: { partitions: stall }

@@ -1,4 +1,7 @@
-/** The step `waitFor`: what its words mean after the steps above it (docs/decisions/0074-waits-and-rolls.md). */
+/**
+ * The step `waitFor`: what its words mean after the steps above it. `all` names its servers here, before the run. If it meant the servers that
+ * run, a procedure would go on after a fault had stopped one.
+ */
 import type { Action } from '../../../sim/index.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { AuthoredStep, AuthoredWait } from '../authored/authoredStep.ts';

@@ -5,7 +5,7 @@ import { spanFrom } from '../../search/guided/spans.ts';
 import type { RunReport } from './mutantRuns.ts';
 import { MutantThread, writeMutants } from './mutantThread.ts';
 import { isOfGuard, type Mutation, shuffledMutations } from './mutations.ts';
-import { table } from './tables.ts';
+import { type Score, table } from './tables.ts';
 
 export interface Sample {
   readonly seed: string;
@@ -25,7 +25,7 @@ interface Survivor {
 }
 
 /** @param only - Ids, of any sample; none: the whole sample. */
-export async function scoreMutations(sample: Sample, only: readonly string[]): Promise<string> {
+export async function scoreMutations(sample: Sample, only: readonly string[]): Promise<Score> {
   const all = shuffledMutations(sample.seed);
   const whole = sample.count === 'guards' ? all.filter(isOfGuard) : all.slice(0, sample.count);
   const mutations = only.length === 0 ? whole : all.filter(({ id }) => only.includes(id));
@@ -35,7 +35,7 @@ export async function scoreMutations(sample: Sample, only: readonly string[]): P
   const threads = Array.from({ length: sample.workers }, () => new MutantThread(folder));
   try {
     writeMutants(mutations, folder);
-    return summaryOf(mutations, await survivorsOf(mutations, threads, sample.runs));
+    return scoreOf(mutations, await survivorsOf(mutations, threads, sample.runs));
   } finally {
     await Promise.all(threads.map((thread) => thread.end()));
     rmSync(folder, { recursive: true });
@@ -82,7 +82,7 @@ async function survivorsOf(
   return survivors;
 }
 
-function summaryOf(mutations: readonly Mutation[], survivors: readonly Survivor[]): string {
+function scoreOf(mutations: readonly Mutation[], survivors: readonly Survivor[]): Score {
   const labels = JSON.parse(readFileSync('bench/score/survivors.json', 'utf8')) as Labels;
   const found = mutations.length - survivors.length;
   const harmless = survivors.filter(({ mutation }) => labels[mutation.id]?.[0] === 'harmless').length;
@@ -98,11 +98,11 @@ function summaryOf(mutations: readonly Mutation[], survivors: readonly Survivor[
       reason,
     ];
   });
-  return [
-    `Of ${mutations.length} mutations, ${found} are found and ${harmless} are harmless (model-labelled). That is ${Math.round((100 * found) / harmful)} % of the ${harmful} harmful ones.`,
-    table(
+  return {
+    totals: `Of ${mutations.length} mutations, ${found} are found and ${harmless} are harmless (model-labelled). That is ${Math.round((100 * found) / harmful)} % of the ${harmful} harmful ones.`,
+    details: table(
       ['survivor', 'place', 'mutation', 'runs changed, of those that reach it', 'reason (model-labelled)'],
       rows.toSorted((a, b) => (a.join() < b.join() ? -1 : 1)),
     ),
-  ].join('\n\n');
+  };
 }

@@ -3,7 +3,7 @@
  * `npm run score -- --once`: only seed 1, with 1,000 runs.
  * `npm run score -- --split-brain`: how soon `zablab fuzz --find split-brain` has a shrunk story.
  * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds; `--seed` and `--count` choose the sample, `--runs` and
- * `--workers` what it gets. Without names, all but `--once` write `bench/score/README.md`.
+ * `--workers` what it gets. Without these options and without names, all but `--once` write their totals into `bench/score/README.md`.
  * `npm run score -- --mutations --guards`: the same for all mutations of comparisons and of `&&` and `||` in the four phases.
  * `--scale SHARE` gives each of them that share of its runs, time, and bugs or mutations, and writes nothing.
  */
@@ -13,16 +13,20 @@ import { Tinypool } from 'tinypool';
 import { SCALE, scaled, scaleOption, scaleVariable } from '../scale.ts';
 import { exhibits } from './exhibits.ts';
 import { scoreMutations } from './mutants.ts';
-import { bugTables, isFound, RUNS, type Scored, SEEDS, splitTable, writePart } from './tables.ts';
+import { bugScore, isFound, RUNS, type Score, type Scored, SEEDS, splitTable, writePart } from './tables.ts';
 import type { SplitTask, SplitTrial, Task, Trial } from './trial.ts';
+
+/** The properties were developed with the results of samples 1 and 2 at hand, so the page shows another sample. */
+const PUBLISHED_SAMPLE = '3';
+const SAMPLE_SIZE = scaled(200);
 
 const { values, positionals } = parseArgs({
   options: {
     ...scaleOption,
     mutations: { type: 'boolean' },
     guards: { type: 'boolean' },
-    seed: { type: 'string', default: '1' },
-    count: { type: 'string', default: String(scaled(200)) },
+    seed: { type: 'string', default: PUBLISHED_SAMPLE },
+    count: { type: 'string', default: String(SAMPLE_SIZE) },
     runs: { type: 'string', default: String(RUNS) },
     workers: { type: 'string', default: String(availableParallelism()) },
     once: { type: 'boolean' },
@@ -77,7 +81,7 @@ async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promi
   return { bug, trials };
 }
 
-async function scoreBugs(pool: Tinypool): Promise<string> {
+async function scoreBugs(pool: Tinypool): Promise<Score> {
   const all = exhibits.map(({ name }) => name);
   const names =
     positionals.length === 0
@@ -85,10 +89,10 @@ async function scoreBugs(pool: Tinypool): Promise<string> {
       : all.filter((name) => positionals.includes(name));
   const run = (task: Task): Promise<Trial> => pool.run(task) as Promise<Trial>;
   if (values.once !== true)
-    return bugTables(await Promise.all(names.map((name) => scoreBug(name, run))), longMs > 0 ? longMs : null);
+    return bugScore(await Promise.all(names.map((name) => scoreBug(name, run))), longMs > 0 ? longMs : null);
   const trials = await Promise.all(names.map((bug) => run({ bug, seed: 1, from: 0, runsMax: RUNS })));
   const missed = trials.filter(({ property }) => property === null).map(({ bug }) => bug);
-  return `found ${names.length - missed.length} of ${names.length}; missed: ${missed.join(', ')}`;
+  return { totals: `found ${names.length - missed.length} of ${names.length}; missed: ${missed.join(', ')}` };
 }
 
 const SPLIT_SEEDS = scaled(10);
@@ -97,14 +101,11 @@ const SPLIT_SEARCHES = [
   { bug: null, cpuMsMax: scaled(60_000) },
 ] as const;
 
-async function scoreSplitBrain(pool: Tinypool): Promise<string> {
+async function scoreSplitBrain(pool: Tinypool): Promise<Score> {
   const run = (task: SplitTask) => pool.run(task, { name: 'splitTrial' }) as Promise<SplitTrial>;
   const seeds = Array.from({ length: SPLIT_SEEDS }, (_, index) => index + 1);
-  return splitTable(
-    await Promise.all(
-      SPLIT_SEARCHES.map((search) => Promise.all(seeds.map((seed) => run({ ...search, seed })))),
-    ),
-  );
+  const rows = SPLIT_SEARCHES.map((search) => Promise.all(seeds.map((seed) => run({ ...search, seed }))));
+  return { totals: splitTable(await Promise.all(rows)) };
 }
 
 function countOf(option: 'count' | 'runs' | 'workers'): number {
@@ -121,10 +122,14 @@ const sample = {
 };
 const part =
   values.mutations === true ? 'mutations' : values['split-brain'] === true ? 'split brain' : 'score';
-const text =
+const { totals, details } =
   part === 'mutations'
     ? await scoreMutations(sample, positionals)
     : await inPool(part === 'score' ? scoreBugs : scoreSplitBrain);
-console.log(text);
-if (positionals.length === 0 && values.once !== true && SCALE === 1)
-  writePart(part === 'mutations' && values.guards === true ? 'guards' : part, text);
+if (details !== undefined) console.log(`${details}\n`);
+console.log(totals);
+const isWhole = positionals.length === 0 && values.once !== true && SCALE === 1;
+const isPublishedSample =
+  sample.seed === PUBLISHED_SAMPLE && sample.runs === RUNS && values.count === String(SAMPLE_SIZE);
+if (isWhole && isPublishedSample)
+  writePart(part === 'mutations' && values.guards === true ? 'guards' : part, totals);

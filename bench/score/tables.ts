@@ -1,4 +1,4 @@
-/** Writes the generated parts of `bench/score/README.md`. */
+/** The tables that `npm run score` prints, and the totals that it writes into `bench/score/README.md`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { scaled } from '../scale.ts';
 import type { SplitTrial, Trial } from './trial.ts';
@@ -7,8 +7,14 @@ export const SEEDS = 5;
 /** As many as `zablab fuzz` does by default. */
 export const RUNS = scaled(1_000);
 const WITHIN_RUNS = `within ${RUNS.toLocaleString('en')} runs`;
-/** Easier bugs are only counted. */
-const LISTED_FROM_MS = scaled(2_000);
+const EASY_BELOW_MS = scaled(2_000);
+
+export interface Score {
+  /** The part that the page keeps. */
+  readonly totals: string;
+  /** A row for each bug, or for each mutation that was not found. This table is only printed. */
+  readonly details?: string;
+}
 
 export interface Scored {
   readonly bug: string;
@@ -42,30 +48,37 @@ const msPerFind = ({ trials }: Scored): number =>
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
 /** @param longMs - What a seed got in all; null: only the default runs. */
-export function bugTables(scored: readonly Scored[], longMs: number | null): string {
+export function bugScore(scored: readonly Scored[], longMs: number | null): Score {
   const found = (runsMax?: number): string =>
     `${scored.filter(({ trials }) => isFound(trials, runsMax)).length} of ${scored.length}`;
-  const hard = scored
-    .filter((one) => msPerFind(one) >= LISTED_FROM_MS)
-    .toSorted((a, b) => msPerFind(b) - msPerFind(a));
-  const yes = (is: boolean): string => (is ? 'yes' : 'no');
-  return [
+  const easy = scored.filter((bug) => isFound(bug.trials) && msPerFind(bug) < EASY_BELOW_MS);
+  const missed = scored.filter(({ trials }) => !isFound(trials, RUNS)).map(({ bug }) => `\`${bug}\``);
+  const totals = [
     table(
       ['found by most of five seeds', 'bugs'],
       [[WITHIN_RUNS, found(RUNS)], ...(longMs === null ? [] : [[`within ${longMs / 1_000} CPU s`, found()]])],
     ),
-    `${scored.length - hard.length} bugs take less than ${LISTED_FROM_MS / 1_000} CPU s for each find.`,
-    table(
-      ['bug', WITHIN_RUNS, 'at all', 'CPU time per find', 'violates'],
-      hard.map((one) => [
-        one.bug,
-        yes(isFound(one.trials, RUNS)),
-        yes(isFound(one.trials)),
-        `${findsIn(one.trials).length === 0 ? 'over ' : ''}${seconds(msPerFind(one))}`,
-        findsIn(one.trials)[0]?.property ?? '–',
+    `${easy.length} bugs take less than ${EASY_BELOW_MS / 1_000} CPU s for each find.`,
+    `Not found ${WITHIN_RUNS}: ${missed.length === 0 ? 'none' : missed.toSorted().join(', ')}.`,
+  ];
+  return { totals: totals.join('\n\n'), details: bugTable(scored) };
+}
+
+/** The hardest bug comes first. */
+function bugTable(scored: readonly Scored[]): string {
+  const yes = (is: boolean): string => (is ? 'yes' : 'no');
+  return table(
+    ['bug', WITHIN_RUNS, 'at all', 'CPU time per find', 'violates'],
+    scored
+      .toSorted((a, b) => msPerFind(b) - msPerFind(a))
+      .map(({ bug, trials }) => [
+        bug,
+        yes(isFound(trials, RUNS)),
+        yes(isFound(trials)),
+        `${findsIn(trials).length === 0 ? 'over ' : ''}${seconds(msPerFind({ bug, trials }))}`,
+        findsIn(trials)[0]?.property ?? '–',
       ]),
-    ),
-  ].join('\n\n');
+  );
 }
 
 export const splitTable = (rows: readonly (readonly SplitTrial[])[]): string =>

@@ -55,10 +55,10 @@ it.each(sections.map((section, index) => ({ ...section, index })))(
 );
 
 it.concurrent.each([
-  [[], /^\| within 1 runs \| [01] of 1 \|$/m],
+  [[], /^\| bug \|[^]*^\| within 1 runs \| [01] of 1 \|$[^]*^Not found within 1 runs: /m],
   [['--split-brain'], /^\| no other option \| 0\.06 CPU s \| [01] of 1 \|/m],
-  [['--mutations'], /^Of 1 mutations, [01] are found[^]*^\| survivor \|/m],
-])('the score with %j prints its table, and leaves the recorded one', async (words, table) => {
+  [['--mutations'], /^\| survivor \|[^]*^Of 1 mutations, [01] are found/m],
+])('the score with %j prints its table, and leaves the recorded totals', async (words, table) => {
   const recorded = readFileSync('bench/score/README.md', 'utf8');
   expect(await printed('score/score', '--workers', '1', ...words)).toMatch(table);
   expect(readFileSync('bench/score/README.md', 'utf8')).toBe(recorded);

@@ -195,7 +195,10 @@ export class Host implements Surroundings {
     this.waiting.wake();
   }
 
-  /** Executes events, deliveries and timers in their order. @returns False if `isDone` is still false and nothing is due until `endUs`. */
+  /**
+   * At one instant, a wait that is over comes first, then deliveries, the events of the servers, and one timer. The digests of programs depend
+   * on that order. @returns False if `isDone` is still false and nothing is due until `endUs`.
+   */
   runUntil(isDone: () => boolean, endUs: number): boolean {
     while (!isDone()) {
       if (this.deliver()) continue;

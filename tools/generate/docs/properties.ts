@@ -36,25 +36,33 @@ ${table(head, rows('always'))}
 
 ## Liveness properties
 
-A fault [excuses a wait](../internals/properties.md#what-excuses-a-wait) only while the fault, or work that it delayed, lasts, and only if it can explain the wait.
-The deadline begins after that. A property that is still excused or waiting at the end counts as *undecided*, not as held (\`undecided\` in JSON).
-
 ${table(head, rows('eventually'))}
+
+### What excuses a wait
+
+A fault excuses a wait only while the fault, or work that it delayed, lasts, and only if it can explain the wait. The deadline begins after that.
+A property that is still excused or waiting at the end counts as *undecided*, not as held (\`undecided\` in JSON). Besides a stopped server or a cut link, these faults can explain a wait:
+
+- a pause, a thread that hangs, and a disk that is full or keeps failing
+- a disk operation or a message that takes more than a tenth of the shortest timeout; in an election, a disk operation that takes more than a hundredth
+- a loss of packets that makes more than one message in 10,000 late by that timeout
+- a clock that runs at less than half speed
 
 ### Timeouts
 
-"Timeouts are kept" checks the length of each wait of a server when that wait ends, even while later faults are still to come. For example, a leader
-must close the connection of a silent follower after \`syncLimit\` ticks. [Inside the properties](../internals/properties.md#timeouts) lists all such waits.
+"Timeouts are kept" checks the length of each wait when that wait ends, even while later faults are still to come. Servers that reach each other must not time out, stall in an election or take too long to join.
+A silent peer must be dropped after \`syncLimit\` ticks, and a silent session must expire within one tick after its timeout. The property leaves out a server with a hung thread, a wrong clock, a slow or failing disk, or messages that are held or lost.
 
 ## The reference server
 
-"Replies match the reference" and "events match the reference" compare each reply and each watch event with those of a second, sequential implementation of ZooKeeper.
-[Inside the properties](../internals/properties.md) lists the cases that this comparison leaves out, and the properties that check each of ZooKeeper's promises to clients.
+"Replies match the reference" and "events match the reference" compare replies and watch events with those of a second, sequential implementation of ZooKeeper.
+The comparison leaves out what depends on timing, such as a permission while a \`setACL\` is pending, and ends once servers disagree about their history.
 
 ## What a long run keeps
 
-To save memory in long runs, \`zablab run\`, \`zablab check\` and \`runScenario\` [discard transactions](../internals/properties.md#what-a-long-run-keeps) that all servers have stored permanently.
-That changes neither verdicts nor digests. Searches, client programs and the web page never discard transactions.
+To save memory in long runs, \`zablab run\`, \`zablab check\` and \`runScenario\` discard transactions that all servers have stored permanently. That changes neither verdicts nor digests.
+Searches, client programs and the web page discard nothing. Nor does a story that damages a disk, injects a bug, has a fault of one client or a trigger, or expects a \`log\`.
+In code, \`beginRun(scenario, { forgets: true })\` starts a run that discards; do not add faults to it.
 
 ## Coverage goals
 

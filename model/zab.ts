@@ -79,6 +79,7 @@ import { isForServer, type ZabOutbox, type ZabVocabulary } from './server/vocabu
 import { exitFor } from './server/exit.ts';
 import { lastingCommands } from './protocol/lastingCommands.ts';
 import { BIND_RETRY, onBindRetry } from './protocol/connections/bind.ts';
+import { asAssertion } from './ruleErrors.ts';
 
 /** The rules that an election does not need. */
 interface ForClients {
@@ -94,6 +95,16 @@ const noClients: ForClients = { handleAsClient: missing, onSubmitted: missing, o
 export function zabWith(config: EnsembleConfig, clients = noClients): Actor<ZabProcess, ZabVocabulary> {
   const configuration = configurationOf(config);
   const members = new Map(config.servers.map((member) => [member.id, member]));
+  const memberOf = ({ id }: Server) => {
+    const member = members.get(id);
+    assert(member !== undefined, 'every server is a server of the ensemble');
+    return member;
+  };
+  const configure = (self: Server, input: InputOf<ZabVocabulary, 'boot'>): void => {
+    noteInput(self, input);
+    const own = (input.argument as StartArgument | null)?.zooCfg ?? memberOf(self).zooCfg;
+    self.config = own === undefined ? configuration : ownConfigurationOf(config, own);
+  };
   return {
     init: (id) =>
       members.has(id)
@@ -103,13 +114,13 @@ export function zabWith(config: EnsembleConfig, clients = noClients): Actor<ZabP
     copy: (process) => (process.kind === 'server' ? copyServer(process) : copyClient(process)),
     handle(self, input, out) {
       if (self.kind === 'client') return clients.handleAsClient(self, input, out);
-      if (input.kind !== 'boot') return handle(self, input, out, clients);
-      noteInput(self, input);
-      const member = members.get(self.id);
-      assert(member !== undefined, 'every server is a server of the ensemble');
-      const own = (input.argument as StartArgument | null)?.zooCfg ?? member.zooCfg;
-      self.config = own === undefined ? configuration : ownConfigurationOf(config, own);
-      boot(self, input, member, out);
+      if (input.kind === 'boot') configure(self, input);
+      try {
+        if (input.kind === 'boot') boot(self, input, memberOf(self), out);
+        else handle(self, input, out, clients);
+      } catch (error) {
+        throw asAssertion(error);
+      }
     },
     fold,
     resolve: resolveTarget,

@@ -41,7 +41,7 @@ export const leadershipUniqueness = {
     observe(ghost, seen, states) {
       const { kind, process: leader, row, data } = seen;
       const leaders = kind === 'epochEstablished' ? null : sideBySide(seen, states);
-      const apart = leaders && { rows: [row], values: { leaders } };
+      const apart = leaders && { rows: [row], values: { leaders, what: 'sideBySide' } };
       if (kind === 'phaseChanged') return apart;
       const held = apart ?? (kind === 'leaderEstablished' ? HELD : null);
       const { epoch } = data as Extract<

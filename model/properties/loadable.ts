@@ -22,7 +22,7 @@ export function isLastFileWhole({ files }: DiskContents<unknown>): boolean {
   return file?.zxid === undefined || file.zxid <= (file.tree?.history.last()?.zxid ?? 0);
 }
 
-function shortfallOn(disk: DiskContents<unknown>, acked: Zxid): Shortfall | null {
+export function shortfallOn(disk: DiskContents<unknown>, acked: Zxid): Shortfall | null {
   const snapshot = newestSnapshotOn(disk);
   const [named, last] = [snapshot?.zxid ?? 0, snapshot?.tree.history.last()?.zxid ?? 0];
   if (last >= acked) return null;

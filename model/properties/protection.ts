@@ -55,6 +55,8 @@ const ofConditions: Readonly<Record<string, Protected>> = {
   'no protocol violation: committedLogGap': 'history',
   'no protocol violation: truncToUnknown': 'synchronisation',
   'history is synced before the ACK of NEWLEADER: epochFirst': 'history',
+  'leadership uniqueness: sideBySide': 'overlap',
+  'restart preserves acknowledged state: diskLost': 'disk',
   'timeouts are kept: granted': 'clients',
   'timeouts are kept: leftOver': 'zookeeper',
   'timeouts are kept: wrongLength': 'zookeeper',

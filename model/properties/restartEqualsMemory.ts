@@ -9,7 +9,7 @@ import { type Chain, commonLength, indexInChain, isForgottenLink, isSameRecord, 
 import { COMMITTING } from './committed.ts';
 import { isNext } from './contiguity.ts';
 import { type Course, course } from './course.ts';
-import { hidesRecords, isLastFileWhole, shortfallOf } from './loadable.ts';
+import { hidesRecords, isLastFileWhole, shortfallOf, shortfallOn } from './loadable.ts';
 import { unlikeDisk } from './memoryAndDisk.ts';
 import { wasBefore } from './proposals.ts';
 import { treeOf } from './sequences.ts';
@@ -32,6 +32,8 @@ interface OnDisk {
 
 interface Ghost {
   readonly disks: ByProcess<OnDisk>;
+  /** The servers whose disks a fault has made unreliable. */
+  faulty: readonly number[];
 }
 
 const UNKNOWN: OnDisk = { checked: 0, snapshot: -1, last: undefined, acked: 0, ackedRow: -1 };
@@ -68,12 +70,13 @@ export const restartEqualsMemory = {
       'databaseReplaced',
       'diskLoaded',
       'diskFault',
+      'powerOff',
       'input save',
       'input truncate',
       'input remove',
     ],
-    init: () => ({ disks: [] }),
-    copy: ({ disks }) => ({ disks: disks.slice() }),
+    init: () => ({ disks: [], faulty: [] }),
+    copy: ({ disks, faulty }) => ({ disks: disks.slice(), faulty }),
     knows: course,
     observe(ghost, seen, states, known) {
       const { kind, process, row } = seen;
@@ -109,6 +112,8 @@ export const restartEqualsMemory = {
         case 'diskFault':
           noteDamage(ghost, process, seen.data as DiskFault);
           return null;
+        case 'powerOff':
+          return lookAtPowerFailure(ghost, process, row, states);
         case 'diskLoaded':
           return lookAtRestart(ghost, known, process, row, states);
         default:
@@ -140,6 +145,8 @@ export const checkedLength = (ghost: unknown, server: number): number =>
 
 /** A disk that has lost what was synced owes nothing now; other properties show whether that does harm. */
 function noteDamage(ghost: Ghost, server: number, fault: DiskFault): void {
+  if (fault.kind !== 'slow' && !ghost.faulty.includes(server))
+    ghost.faulty = [...ghost.faulty, server].sort((a, b) => a - b);
   if (isSetBack(fault)) setFor(ghost.disks, server, undefined);
   else if (diskHindranceOf(fault) === 'data')
     setFor(ghost.disks, server, { ...diskOf(ghost, server), acked: 0 });
@@ -182,6 +189,20 @@ function lookAtFiles(
   const { acked, ackedRow } = diskOf(ghost, server);
   const shortfall = acked === 0 ? null : shortfallOf(server, acked, states);
   return shortfall && { rows: [ackedRow, row], values: { server, acked, ...shortfall, what: 'unloadable' } };
+}
+
+/** The assumption of the safety argument. A story may break it on purpose, with a fault of the disk; nothing else may. */
+function lookAtPowerFailure(
+  ghost: Ghost,
+  server: number,
+  row: number,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const { checked, acked, ackedRow } = diskOf(ghost, server);
+  const { contents } = states.diskOf(server);
+  if (contents.log.length >= checked || acked === 0 || ghost.faulty.includes(server)) return null;
+  const shortfall = shortfallOn(contents, acked);
+  return shortfall && { rows: [ackedRow, row], values: { server, acked, ...shortfall, what: 'diskLost' } };
 }
 
 function lookAtLog(

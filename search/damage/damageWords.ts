@@ -44,6 +44,7 @@ export const damageInEnglish = {
   stalls: 'From here on, no write can succeed',
   violates: (claim: string, how?: string) => `This violates "${claim}"${how === undefined ? '' : `: ${how}`}`,
   aside: (text: string) => ` (${text})`,
+  ruleThrows: (thrown: string) => `A rule throws ${thrown}`,
   assertionFails: (claim: string) => `An assertion fails: ${claim}`,
   bugActs: 'Here the bug acts.',
   bugActsInLoop: 'Here the bug acts, in one turn of the loop.',

@@ -3,6 +3,7 @@ import { type LogRecord, type Zxid, zxidAsPair } from '../../model/index.ts';
 import { claimNamed } from '../../model/properties/all.ts';
 import { guardSentences } from '../../model/properties/guards/sentences.ts';
 import { ruleNamesOf } from '../../model/properties/protection.ts';
+import { thrownIn } from '../../model/ruleErrors.ts';
 import { ASSERTION, type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { logEntryOf } from '../../scenarios/run/logEntry.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
@@ -68,7 +69,12 @@ function headlineOfAssertion(
 ): Required<LocalText> {
   const place = placeOfAssertion(rows, serversOf(scenario));
   const where = place && sayOfViolation('where', place);
-  return inEachLanguage((language) => wordsIn(language).assertionFails(claim) + (where?.[language] ?? ''));
+  const thrown = thrownIn(claim);
+  return inEachLanguage((language) => {
+    const words = wordsIn(language);
+    const what = thrown === undefined ? words.assertionFails(claim) : words.ruleThrows(thrown);
+    return what + (where?.[language] ?? '');
+  });
 }
 
 function templateOf(property: string, values: Values, language: Language): string | undefined {

@@ -1,5 +1,6 @@
 /** Joins the explanation of the violations of a run with that of its harms, so that the first false step is the earliest wrong decision. */
 import { protectedBy } from '../../model/properties/protection.ts';
+import { thrownIn } from '../../model/ruleErrors.ts';
 import { UNWATCHED } from '../../scenarios/run/checkingOnly.ts';
 import { ASSERTION, type Failure, isOwn } from '../../scenarios/run/failure.ts';
 import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
@@ -81,7 +82,8 @@ function argumentOf(violation: Violation, replay: Replay): Argument {
   if (failure.property === ASSERTION) {
     const place = placeOfAssertion(rows, servers);
     const scene = place && { ...around, breach: [place.row], values: {}, server: place.server };
-    return scene ? argumentOfAssertion(scene, failure.message ?? '') : [];
+    const claim = failure.message ?? '';
+    return scene ? argumentOfAssertion(scene, claim, thrownIn(claim)) : [];
   }
   const breach = violation.breach.flatMap((row) => rows[row] ?? []);
   const values = withValuesOfRow(violation.values, breach.at(-1));

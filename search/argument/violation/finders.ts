@@ -64,7 +64,7 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   [['history consistency'], [unappliedLog, misplaced('logged')]],
   [['restart preserves acknowledged state'], [snapshot, lastStart, misplaced('logged')]],
   [
-    ['restart preserves acknowledged state: unloadable'],
+    ['restart preserves acknowledged state: unloadable', 'restart preserves acknowledged state: diskLost'],
     [snapshot, lastStart, way('synced', 'lacks', 'acked'), earlier],
   ],
   [['applied is committed'], [way(undefined, 'zxid'), acks]],

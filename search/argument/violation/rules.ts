@@ -47,6 +47,7 @@ export const rulesInEnglish = {
   oldEpoch: 'A leader must make its epoch its currentEpoch before it serves',
   waits: 'A leader must go on as soon as a quorum has answered',
   'leadership uniqueness': 'Only one server may lead an epoch, and only one may take writes',
+  'leadership uniqueness: sideBySide': steps.overlap,
   'a new epoch is higher': 'A leader must propose an epoch above each promise that it knows of',
   'epochs never decrease': 'A server must never go back to a lower epoch',
   'epochs never decrease: belowPromise': steps.promise,
@@ -88,6 +89,7 @@ export const rulesInEnglish = {
   'nothing answered is lost': 'Each later leader must have a write that was answered',
   'restart preserves acknowledged state':
     'A server must be able to load all that it has acknowledged from its disk, without gaps',
+  'restart preserves acknowledged state: diskLost': steps.disk,
   stored: 'After a disk error, a server must not rely on what it could not store',
   staysDown: 'A server with a sound disk must start',
   excuse: 'A server must keep its role until a fault or a timeout ends it',

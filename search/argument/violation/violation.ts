@@ -94,11 +94,16 @@ function ofLoss(scene: Scene): Argument {
     : [];
 }
 
-/** @param scene - Its breach is the input that a process could not handle. @param claim - The sentence of the assertion. */
-export function argumentOfAssertion(scene: Scene, claim: string): Argument {
+/**
+ * @param scene - Its breach is the input that a process could not handle.
+ * @param claim - The sentence of the assertion.
+ * @param thrown - The error, if a rule has thrown one where no assertion stands.
+ */
+export function argumentOfAssertion(scene: Scene, claim: string, thrown?: string): Argument {
   const [row] = scene.breach;
   if (row === undefined) return [];
   const isClient = !scene.servers.includes(row.node);
+  const { server } = scene;
   return [
     {
       ...falseStep(
@@ -106,7 +111,10 @@ export function argumentOfAssertion(scene: Scene, claim: string): Argument {
         isClient ? 'clients' : 'progress',
         isClient ? [sender, (client) => unanswered(client).slice(0, 1)] : [input, sender],
       ),
-      text: say('asserts', { claim, row, server: scene.server, isClient }),
+      text:
+        thrown === undefined
+          ? say('asserts', { claim, row, server, isClient })
+          : say('throws', { thrown, row, server }),
       stake: say('stakeOfAssertion', { isClient }),
     },
   ];

@@ -80,6 +80,8 @@ export const english = {
     `At stake: ${isSafetyStep(fails) ? 'safety. The argument that servers agree, and lose no committed write, needs this rule.' : stakes[fails]}`,
   asserts: (p: At & Of & { claim: string; isClient: boolean }) =>
     `The model asserts that ${p.claim}, but at ${at(p.row)} that is false ${p.isClient ? 'for a client of' : 'on'} server ${p.server}.`,
+  throws: (p: At & Of & { thrown: string }) =>
+    `A server must handle each input, but at ${at(p.row)} a rule of server ${p.server} throws ${p.thrown}.`,
   where: (p: Of & { isClient: boolean }) => ` (${p.isClient ? 'for a client of' : 'on'} server ${p.server})`,
   stakeOfAssertion: (p: { isClient: boolean }) =>
     `At stake: ${p.isClient ? 'a guarantee to clients' : 'progress'}, and perhaps more: the run cannot go on, so it does not show what follows.`,

@@ -33,6 +33,7 @@ export const damageInChinese: typeof damageInEnglish = {
   stalls: '从这时起，任何写入都无法成功',
   violates: (claim, how) => `这违反了“${claim}”${how === undefined ? '' : `：${how}`}`,
   aside: (text) => `（${text}）`,
+  ruleThrows: (thrown) => `一条规则抛出了 ${thrown}`,
   assertionFails: (claim) => `断言不成立：${claim}`,
   bugActs: '缺陷在这里起作用。',
   bugActsInLoop: '缺陷在这里起作用（循环中的一轮）。',

@@ -231,4 +231,24 @@ export const changedRules: readonly ChangedRule[] = [
     server: 2,
     says: [/must not vote, but 2 started empty/],
   },
+  {
+    name: 'a power failure takes a synced record',
+    rule: [
+      '../sim/disk/disk.ts',
+      'const survived = survivors.reduce(applyOperation, «disk.durable»)',
+      '{ ...disk.durable, log: disk.durable.log.truncate(Math.max(0, disk.durable.log.length - 1)) }',
+    ],
+    story: story({}, [begin, write('1s', 1), { at: '1.5s', powerOff: 2 }]),
+    fails: 'disk',
+    server: 2,
+    says: [/a disk keeps what it has synced\. Broken at 1\.500 s/, /when its power failed/],
+  },
+  {
+    name: 'a rule throws a TypeError',
+    rule: [READ, 'return commitPending(self, «packet.zxid», out)', 'packet.zxid()'],
+    story: story({ servers: 2 }, [begin, write('1s', 1)]),
+    fails: 'progress',
+    server: 1,
+    says: [/a rule of server 1 throws TypeError/, /COMMIT 1\.1, which 1 received from 2/],
+  },
 ];

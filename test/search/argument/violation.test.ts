@@ -29,10 +29,11 @@ it('each rule and each list of finders belongs to a property or a guard', () => 
   expect(names.filter((name) => !known.has(name.replace(/: \w+$/, '')))).toEqual([]);
 });
 
-it('each step of the safety argument has a check, except the assumption about disks, which only faults break', () => {
+it('each step of the safety argument has a check', () => {
   const ofGuards = guards.map((guard) => protectedBy('', { guard }));
-  const checked = new Set([...required.map(({ protects }) => protects), ...ofGuards]);
-  expect(safetySteps.filter((step) => !checked.has(step))).toEqual(['disk']);
+  const ofDisks = protectedBy('restart preserves acknowledged state', { what: 'diskLost' });
+  const checked = new Set([...required.map(({ protects }) => protects), ...ofGuards, ofDisks]);
+  expect(safetySteps.filter((step) => !checked.has(step))).toEqual([]);
 });
 
 it('the order of votes protects safety, unless it only breaks a tie', () => {

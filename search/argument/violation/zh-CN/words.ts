@@ -50,6 +50,8 @@ export const chinese: Translation<typeof english> = {
     `关系到：${isSafetyStep(fails) ? '安全性。要论证各服务器一致且不丢失已提交的写入，就需要这条规则。' : stakes[fails]}`,
   asserts: (p) =>
     `模型断言“${p.claim}”，但在 ${at(p.row)}，它对服务器 ${p.server} ${p.isClient ? '的一个客户端' : ''}不成立。`,
+  throws: (p) =>
+    `服务器必须处理每个输入，但在 ${at(p.row)}，服务器 ${p.server} 的一条规则抛出了 ${p.thrown}。`,
   where: (p) => `（服务器 ${p.server}${p.isClient ? ' 的一个客户端' : ''}）`,
   stakeOfAssertion: (p) =>
     `关系到：${p.isClient ? '对客户端的保证' : '进展'}，也许不止于此：运行无法继续，因此看不到后果。`,

@@ -1,7 +1,7 @@
 /** The sentences with which the summary of a run answers: who leads and why, and what became of the writes. */
 import { type BootRefusal, zxidAsPair } from '../../model/index.ts';
 import type { Beaten, Election, PassedOver } from '../../scenarios/run/narration/elections.ts';
-import { count, grouped } from '../../scenarios/text/format.ts';
+import { count, grouped, list } from '../../scenarios/text/format.ts';
 import { inBoth, measure, names } from '../../scenarios/text/narration/phrases.ts';
 import type { Counted } from '../../scenarios/text/narration/words.ts';
 import { refusals } from '../../scenarios/text/noLeader.ts';
@@ -17,8 +17,9 @@ const one = (servers: readonly number[], singular: string, plural: string): stri
 
 function beatenText({ by, servers, own, theirs }: Beaten): string {
   const than = `than ${names(servers)}`;
-  if (by === 'peerEpoch') return `larger epoch ${than} (${own} > ${theirs})`;
-  if (by === 'zxid') return `larger zxid ${than} (${zxidAsPair(own)} > ${zxidAsPair(theirs)})`;
+  if (by === 'peerEpoch') return `larger epoch ${than} (${own} > ${list(theirs, 'en')})`;
+  if (by === 'zxid')
+    return `larger zxid ${than} (${zxidAsPair(own)} > ${list(theirs.map(zxidAsPair), 'en')})`;
   return `same zxid as ${names(servers)}, and a larger id`;
 }
 

@@ -79,7 +79,9 @@ function reasonOf(
     .flatMap((id) => (isMark && syncBefore(past, id, began(id))) || [])
     .filter(
       ({ data }) =>
-        data.mode === 'DIFF' && data.committed + data.outstanding === 0 && data.peerZxid === theirs,
+        data.mode === 'DIFF' &&
+        data.committed + data.outstanding === 0 &&
+        data.peerZxid === Math.max(...theirs),
     );
   const notes = [
     isMark && stated('noWrite', { zxid: value }),

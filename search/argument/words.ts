@@ -5,7 +5,7 @@ import type { SafetyStep } from '../../model/safetySteps.ts';
 import type { Beaten } from '../../scenarios/run/narration/elections.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
-import { count, grouped, moment } from '../../scenarios/text/format.ts';
+import { count, grouped, list, moment } from '../../scenarios/text/format.ts';
 import type { LocalText } from '../../scenarios/text/language.ts';
 import { names, txnText } from '../../scenarios/text/narration/phrases.ts';
 import { pathText } from '../damage/harmWords.ts';
@@ -342,10 +342,10 @@ export const english = {
   beat: ({ by, servers, own, theirs }: Beaten) =>
     `Against ${names(servers)}, ${
       by === 'peerEpoch'
-        ? `the epoch decided: epoch ${own} > epoch ${theirs}`
+        ? `the epoch decided: epoch ${own} > epoch ${list(theirs, 'en')}`
         : by === 'zxid'
-          ? `the epochs were equal, so the zxid decided: ${zxidAsPair(own)} > ${zxidAsPair(theirs)}`
-          : `epochs and zxids were equal, so the server id decided: ${own} > ${theirs}`
+          ? `the epochs were equal, so the zxid decided: ${zxidAsPair(own)} > ${list(theirs.map(zxidAsPair), 'en')}`
+          : `epochs and zxids were equal, so the server id decided: ${own} > ${list(theirs, 'en')}`
     }.`,
   noWrite: (p: { zxid: number }) =>
     `${id(p)} is not a transaction: it marks the start of epoch ${epochOf(p.zxid)}.`,

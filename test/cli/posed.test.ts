@@ -41,6 +41,9 @@ it('each server that adopts a posed round has a line, also on a full screen', as
 
 it.each([
   ['zxid.1=1.6 zxid.2=1.4 epoch.2=2 zxid.3=1.2 epoch.3=2', /larger epoch than 1 .*larger zxid than 3/],
+  ['zxid.1=1.2 zxid.2=3.1 zxid.3=2.4', /larger epoch than 1 and 3 \(3 > 1 and 2\)/],
+  ['zxid.1=1.4 zxid.2=1.9 zxid.3=1.2', /larger zxid than 1 and 3 \(1\.9 > 1\.4 and 1\.2\)/],
+  ['zxid.1=1.4 zxid.2=1.9 zxid.3=1.4', /larger zxid than 1 and 3 \(1\.9 > 1\.4\)/],
   ['zxid.1=1.2 zxid.2=1.3 zxid.3=1.5 start.3=2s', /; 3 had newer data, but had not started/],
   ['weight.3=0', /largest id; 3 cannot be elected with weight 0/],
   [

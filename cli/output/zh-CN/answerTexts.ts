@@ -1,5 +1,5 @@
 import type { Translation } from '../../../scenarios/text/catalogue.ts';
-import { grouped } from '../../../scenarios/text/format.ts';
+import { grouped, list } from '../../../scenarios/text/format.ts';
 import { zxidAsPair } from '../../../model/index.ts';
 import type { Beaten, Election, PassedOver } from '../../../scenarios/run/narration/elections.ts';
 import { inBoth, measure, names } from '../../../scenarios/text/narration/zh-CN/phrases.ts';
@@ -10,8 +10,9 @@ import type { english } from '../answerTexts.ts';
 const needed = (one: Counted): string => (one.joint ? inBoth(one.joint) : `（${measure(one)}）`);
 
 function beatenText({ by, servers, own, theirs }: Beaten): string {
-  if (by === 'peerEpoch') return `纪元大于 ${names(servers)}（${own} > ${theirs}）`;
-  if (by === 'zxid') return `zxid 大于 ${names(servers)}（${zxidAsPair(own)} > ${zxidAsPair(theirs)}）`;
+  if (by === 'peerEpoch') return `纪元大于 ${names(servers)}（${own} > ${list(theirs, 'zh-CN')}）`;
+  if (by === 'zxid')
+    return `zxid 大于 ${names(servers)}（${zxidAsPair(own)} > ${list(theirs.map(zxidAsPair), 'zh-CN')}）`;
   return `zxid 与 ${names(servers)} 相同，而编号更大`;
 }
 

@@ -8,10 +8,12 @@ const FIELDS = ['peerEpoch', 'zxid', 'leader'] as const;
 /** Voters whose own votes first differ from that of the leader in the same field. */
 export interface Beaten {
   readonly by: (typeof FIELDS)[number];
+  /** Ascending. */
   readonly servers: readonly ProcessId[];
-  /** The value of the leader, and the highest of theirs. */
+  /** The value of the leader. */
   readonly own: number;
-  readonly theirs: number;
+  /** The value of each of the servers, in their order; only one if all have the same. */
+  readonly theirs: readonly number[];
 }
 
 const UNWEIGHED = ['lowerRound', 'weight0'] as const;
@@ -113,8 +115,10 @@ export class Elections {
     const beaten = FIELDS.flatMap((by): readonly Beaten[] => {
       const votes = all
         .map(([, { own }]) => own)
-        .filter((vote) => FIELDS.find((field) => vote[field] !== winner.own[field]) === by);
-      const theirs = Math.max(...votes.map((vote) => vote[by]));
+        .filter((vote) => FIELDS.find((field) => vote[field] !== winner.own[field]) === by)
+        .toSorted((a, b) => a.leader - b.leader);
+      const values = votes.map((vote) => vote[by]);
+      const theirs = new Set(values).size === 1 ? values.slice(0, 1) : values;
       return votes.length === 0
         ? []
         : [{ by, servers: votes.map((vote) => vote.leader), own: winner.own[by], theirs }];
@@ -126,7 +130,7 @@ export class Elections {
     });
     return {
       voters,
-      beaten: beaten.every(({ own, theirs }) => own > theirs) ? beaten : [],
+      beaten: beaten.every(({ own, theirs }) => own > Math.max(...theirs)) ? beaten : [],
       ...(passedOver.length > 0 && { passedOver }),
     };
   }

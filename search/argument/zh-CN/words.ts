@@ -1,7 +1,7 @@
 /** The steps of the safety argument, and what an argument states of a run: Chinese. */
 import { epochOf, type LogRecord, type Vote, zxidAsPair } from '../../../model/index.ts';
 import { tell } from '../../../scenarios/run/narration/tell.ts';
-import { grouped, moment } from '../../../scenarios/text/format.ts';
+import { grouped, list, moment } from '../../../scenarios/text/format.ts';
 import type { Translation } from '../../../scenarios/text/catalogue.ts';
 import { names, txnText } from '../../../scenarios/text/narration/zh-CN/phrases.ts';
 import { pathText } from '../../damage/harmWords.ts';
@@ -287,10 +287,10 @@ export const chinese: Translation<typeof english> = {
   beat: ({ by, servers, own: won, theirs }) =>
     `与 ${names(servers)} 相比，${
       by === 'peerEpoch'
-        ? `由纪元决定：${won} > ${theirs}`
+        ? `由纪元决定：${won} > ${list(theirs, 'zh-CN')}`
         : by === 'zxid'
-          ? `纪元相同，所以由 zxid 决定：${zxidAsPair(won)} > ${zxidAsPair(theirs)}`
-          : `纪元和 zxid 都相同，所以由服务器 id 决定：${won} > ${theirs}`
+          ? `纪元相同，所以由 zxid 决定：${zxidAsPair(won)} > ${list(theirs.map(zxidAsPair), 'zh-CN')}`
+          : `纪元和 zxid 都相同，所以由服务器 id 决定：${won} > ${list(theirs, 'zh-CN')}`
     }。`,
   noWrite: (p) => `${id(p)} 不是事务，只标志纪元 ${epochOf(p.zxid)} 的开始。`,
   notOfData: (p) => `${whole(p.record)}不改变任何节点，但和写入一样计数。`,

@@ -1,5 +1,5 @@
 /** Checks each value that is stated of an election against a plain replay. */
-import { idsOf, is, questionsOn } from './plainReplay.mjs';
+import { idsOf, is, questionsOn, valueOf } from './plainReplay.mjs';
 
 export function electionChecks(rows) {
   const { of, at, some, sync } = questionsOn(rows);
@@ -16,7 +16,7 @@ export function electionChecks(rows) {
         won.data.voters.every((one) => named.includes(one)) && named.every((one) => votesFor(one).length > 0)
       );
     },
-    'Against <IDS>, .*the (epoch|zxid|server id) decided: (?:epoch )?(\\S+) > (?:epoch )?([\\d.]*\\d)': (
+    'Against <IDS>, .*the (epoch|zxid|server id) decided: (?:epoch )?(\\S+) > (?:epoch )?(.*\\d)': (
       ids,
       by,
       own,
@@ -26,11 +26,13 @@ export function electionChecks(rows) {
       const key = keys[['epoch', 'zxid', 'server id'].indexOf(by)];
       const [winner, ...others] = [won.node, ...idsOf(String(ids))].map(ownVote);
       const isFirstDifference = (vote) => keys.find((one) => vote[one] !== winner[one]) === key;
+      const values =
+        typeof theirs === 'number' ? others.map(() => theirs) : theirs.split(/, | and /).map(valueOf);
       return (
         winner[key] === own &&
-        own > theirs &&
         others.every(isFirstDifference) &&
-        Math.max(...others.map((vote) => vote[key])) === theirs
+        values.length === others.length &&
+        values.every((value, place) => own > value && others[place][key] === value)
       );
     },
     'At <T>, a reconfig made <S> the leader without an election': (time, id) =>

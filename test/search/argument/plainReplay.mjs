@@ -85,7 +85,8 @@ const PARTS = {
 const patternOf = (text) => new RegExp(`^${text.replace(/<(\w+)>/g, (_, name) => PARTS[name])}\\.?$`);
 
 /** Numbers and zxids as numbers, and all else as text. */
-const valueOf = (text) => (/^\d+$/.test(text) ? Number(text) : /^\d+\.\d+$/.test(text) ? zxidOf(text) : text);
+export const valueOf = (text) =>
+  /^\d+$/.test(text) ? Number(text) : /^\d+\.\d+$/.test(text) ? zxidOf(text) : text;
 
 export function match(table, text) {
   for (const [pattern, check] of Object.entries(table)) {

@@ -16,13 +16,15 @@ write: |
   fails zablab fuzz lock.mts --runs 3 --results lock-results.ndjson
   fails zablab fuzz named.mjs --runs 2 --results invariant-results.ndjson
   mv zablab-failures/named-*.zsim invariant.zsim
+  fails zablab fuzz unsynced.cfg --faults powerOff --runs 3 --results guarantees.ndjson
+  mv zablab-failures/unsynced-*.zsim guarantee.zsim
   zablab fuzz --exec 'node client.cjs once' --faults loseReply --results exec-results.ndjson | sed -n '/^accepted:/,/reason/p' > accepted.yaml
   mv zablab-failures/exec-*.ndjson exec.ndjson
 
 # Their correct answers go into homework.txt.
 students: [Ada Lovelace, Bob, Zoë]
 # `zablab view` makes a link of each.
-links: [timed.yaml, overlap.yaml, split.zsim, invariant.zsim, shell.ndjson, fresh-five]
+links: [timed.yaml, overlap.yaml, split.zsim, invariant.zsim, shell.ndjson, pinned.yaml, fresh-five]
 
 # Together these lines open each file. They run with `--json` in one folder, in this order. A word with spaces stands in double quotes.
 open:
@@ -34,7 +36,10 @@ open:
   - run everything.yaml
   - report exec-results.ndjson
   - run exec.ndjson
+  - check exercises.csv
   - report failed.ndjson
+  - replay guarantee.zsim
+  - report guarantees.ndjson
   - report half.ndjson
   - check-history history.ndjson
   - check homework.txt
@@ -48,6 +53,7 @@ open:
   - diff pair.ndjson.gz pair.yaml
   - run pair.yaml
   - run password.mjs
+  - run pinned.yaml
   - run procedure.yaml
   - run program.ndjson
   - report results.ndjson
@@ -60,5 +66,6 @@ open:
   - replay split.zsim
   - run throws.mjs
   - run timed.yaml
+  - check unsynced.cfg
   - run written.yaml
   - check zoo.cfg --no-built-in

@@ -13,7 +13,8 @@ interface Named {
 
 interface Document {
   readonly properties?: readonly (Named & { readonly mood: string; readonly held: boolean })[];
-  readonly guarantees?: readonly (Named & { readonly verdict: string })[];
+  /** Those of a client history have a `verdict`, and the rows of a search's table have a `result`. */
+  readonly guarantees?: readonly (Named & { readonly verdict?: string; readonly result?: string })[];
   readonly checked?: readonly { readonly failures: readonly (Named & { readonly kind: string })[] }[];
   /** Of a replay. */
   readonly failure?: { readonly property: string } | null;
@@ -38,9 +39,11 @@ export function outcomeOf(code: number, json: string): Outcome {
     ...(failure ? [failure.property] : []),
   ]);
   const facts = FACTS.filter((field) => field in document && !Array.isArray(document[field]));
+  const brokenRows = guarantees.filter(({ result }) => result === 'broken').map(({ name }) => name);
   return {
     code,
     violations: [...violations].toSorted(),
+    ...(brokenRows.length > 0 && { brokenRows }),
     ...Object.fromEntries(facts.map((field) => [field, document[field]])),
   };
 }

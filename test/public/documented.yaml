@@ -1,5 +1,5 @@
-# What the manual promises to programs. A change that removes something from this file needs an upgrade step in the
-# changelog, and a new export needs a place in docs/reference/api.md.
+# What the manual promises to programs. A change that removes something from this file needs an upgrade step in
+# docs/upgrading.md, and a new export needs a place in docs/reference/api.md.
 
 # `zablab/scenarios` has the exports of `zablab`. The entries of test runners have those of `zablab/test`, and `invariant`.
 exports:

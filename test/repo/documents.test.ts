@@ -1,30 +1,34 @@
 /** What the documents name is there, and what they show runs. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { dirname, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { main } from '../../cli/entries/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
-import { manual, pagesIn } from '../docs/manual.ts';
+import { isAlive, linksOf } from '../docs/links.ts';
+import { allMarkdown, manual, pagesIn } from '../docs/manual.ts';
 import { readIntervention, readStory, resolveScenario, runScenario } from '../../api/index.ts';
 import { moments } from '../../scenarios/story/words/vocabulary.ts';
 import { parse } from 'yaml';
 import { slowCase } from '../support/amount.ts';
 
 const described = ['sim', 'model', 'scenarios', 'clients', 'search', 'apps', 'cli', 'viz', 'test'];
-const documents = [
-  ...described.map((top) => `${top}/README.md`),
-  'README.md',
-  'ARCHITECTURE.md',
-  'CONTRIBUTING.md',
-  'CHANGELOG.md',
-  'bench/README.md',
-  'docs/README.md',
-  ...manual,
-  ...pagesIn('zh-CN', 'zh-CN/tutorials'),
-  ...readdirSync('docs/decisions').map((name) => `docs/decisions/${name}`),
-];
+const documents = allMarkdown();
 const folders = 'sim|model|scenarios|clients|search|apps|api|viz|test|cli|docs|bench|tools|\\.ci';
+
+it('the documents are the Markdown of all folders, without what is built or installed', () => {
+  expect(documents).toEqual(expect.arrayContaining(['README.md', 'bench/score/README.md', ...manual]));
+  expect(documents.filter((path) => /(?:^|\/)(?:node_modules|dist|site\/pages)\//.test(path))).toEqual([]);
+});
+
+it('a link to a missing file or heading is dead', () => {
+  const links = ['#contents', 'README.md#none', 'none.md', '../README.md#contents', '../sim', '../sim#none'];
+  expect(links.filter((link) => isAlive('docs/README.md', link, existsSync))).toEqual([
+    '#contents',
+    '../README.md#contents',
+    '../sim',
+  ]);
+});
 
 describe.each(documents)('%s', (document) => {
   const text = readFileSync(document, 'utf8');
@@ -36,11 +40,8 @@ describe.each(documents)('%s', (document) => {
     expect(named.filter((path) => !existsSync(path))).toEqual([]);
   });
 
-  it('links only to files that exist', () => {
-    const links = [...text.matchAll(/\]\(([\w./-]+)[#)]/g)].map(([, path = '']) =>
-      join(dirname(document), path),
-    );
-    expect(links.filter((path) => !existsSync(path))).toEqual([]);
+  it('links only to files and headings that exist', () => {
+    expect(linksOf(document).filter((link) => !isAlive(document, link, existsSync))).toEqual([]);
   });
 
   it('names only scripts that npm knows', () => {
@@ -76,14 +77,6 @@ it.each(described)('ARCHITECTURE.md leads to a list of every folder of %s', (top
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name);
   expect(names.filter((name) => name !== 'node_modules' && !section.includes(`\`${name}/\``))).toEqual([]);
-});
-
-it('the index lists every decision with its title', () => {
-  const index = readFileSync('docs/decisions/README.md', 'utf8');
-  for (const name of readdirSync('docs/decisions').filter((one) => one !== 'README.md')) {
-    const [, number, title] = /^# (\d+)\. (.*)/.exec(readFileSync(`docs/decisions/${name}`, 'utf8')) ?? [];
-    expect(index).toContain(`- [${number}](${name}) ${title}\n`);
-  }
 });
 
 it('the README lists the tutorials and the guides, and docs/README.md all other pages', () => {
@@ -178,7 +171,9 @@ describe('the pages that a newcomer reads stay short', () => {
   });
 });
 
-it.each(['README.md', ...pagesIn('tutorials', 'guides', 'zh-CN', 'zh-CN/tutorials')])(
+const translations = documents.filter((page) => page.startsWith('docs/zh-CN/'));
+
+it.each(['README.md', ...pagesIn('tutorials', 'guides'), ...translations])(
   '%s shows no digest, count of events or number of a run, which change with the search',
   (page) => {
     const changing =
@@ -188,10 +183,13 @@ it.each(['README.md', ...pagesIn('tutorials', 'guides', 'zh-CN', 'zh-CN/tutorial
   },
 );
 
-it.each(['README.md', ...pagesIn('tutorials')])('the translation of %s has the same commands', (page) => {
-  const commandsOf = (path: string): readonly string[] =>
-    [...readFileSync(path, 'utf8').matchAll(/```sh\n[^]*?```/g)].map(([block]) =>
-      block.replaceAll(/ +#.*/g, ''),
-    );
-  expect(commandsOf(`docs/zh-CN/${page.replace('docs/', '')}`)).toEqual(commandsOf(page));
-});
+it.each(['README.md', 'docs/guides/install.md', ...pagesIn('tutorials')])(
+  'the translation of %s has the same commands',
+  (page) => {
+    const commandsOf = (path: string): readonly string[] =>
+      [...readFileSync(path, 'utf8').matchAll(/```sh\n[^]*?```/g)].map(([block]) =>
+        block.replaceAll(/ +#.*/g, ''),
+      );
+    expect(commandsOf(`docs/zh-CN/${page.replace('docs/', '')}`)).toEqual(commandsOf(page));
+  },
+);

@@ -50,7 +50,12 @@ describe('installation', () => {
   const byName =
     /(?:npm (?:install|i|add)(?: +-\S+)* +zablab(?![-\w])|"zablab": "[\^~\d][^"]*"\s*(?:,\s*"[^"]+": "[\^~]|\})|npx\W+zablab\b)/;
   /** Their readers are in a checkout. */
-  const inCheckout = ['docs/guides/install.md', 'docs/zh-CN/README.md', 'cli/entries/runAndView.ts'];
+  const inCheckout = [
+    'docs/guides/install.md',
+    'docs/zh-CN/guides/install.md',
+    'docs/zh-CN/README.md',
+    'cli/entries/runAndView.ts',
+  ];
   const shipped = files.filter(
     (path) => /^(?:docs|cli|viz|\.github)\//.test(path) && !inCheckout.includes(path),
   );

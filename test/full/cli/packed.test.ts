@@ -1,10 +1,11 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { build } from 'esbuild';
 import { beforeAll, expect, it } from 'vitest';
 import { bugStories, stories } from '../../../scenarios/story/builtIn/stories.ts';
 import { repository } from '../../cli/host.ts';
+import { isAlive, linksOf } from '../../docs/links.ts';
 
 let paths: readonly string[] = [];
 beforeAll(() => {
@@ -17,41 +18,16 @@ beforeAll(() => {
   paths = files.map(({ path }) => path);
 });
 
-const withoutCodeBlocks = (page: string): string =>
-  readFileSync(join(repository, page), 'utf8').replaceAll(/^ *```[^]*?^ *```/gm, '');
-
-/** As GitHub names headings: a repeated one gets a number. */
-function anchorsOf(page: string): readonly string[] {
-  const names = [...withoutCodeBlocks(page).matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/\]\([^)]*\)|[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
-  return names.map((name, index) => {
-    const earlier = names.slice(0, index).filter((other) => other === name).length;
-    return earlier === 0 ? name : `${name}-${earlier}`;
-  });
-}
-
-function isAlive(page: string, link: string): boolean {
-  const [file = '', anchor] = link.split('#');
-  const target = file === '' ? page : posix.join(posix.dirname(page), file).replace(/\/$/, '');
-  if (anchor !== undefined) return paths.includes(target) && anchorsOf(target).includes(anchor);
-  return paths.some((path) => path === target || path.startsWith(`${target}/`));
-}
+const isPacked = (target: string): boolean =>
+  paths.some((path) => path === target || path.startsWith(`${target}/`));
 
 it('each link of a page in the package leads to a file and a heading in the package', () => {
   const pages = paths.filter((path) => path.endsWith('.md') && !path.startsWith('dist/'));
-  const links = pages.flatMap((page) =>
-    [...withoutCodeBlocks(page).matchAll(/(?:\]\(|(?:src|srcset|href)="|^\[[^\]]+\]: )([^\s)"]+)/gm)]
-      .map(([, link = '']) => ({ page, link }))
-      .filter(({ link }) => !/^[a-z]+:/.test(link)),
-  );
+  const links = pages.flatMap((page) => linksOf(page).map((link) => ({ page, link })));
   expect(links.length).toBeGreaterThan(200);
-  expect(links.filter(({ page, link }) => !isAlive(page, link))).toEqual([]);
+  expect(links.filter(({ page, link }) => !isAlive(page, link, isPacked))).toEqual([]);
   const wrong = ['docs/reference/stories.md#none', 'model/index.ts', '#none'];
-  expect(wrong.filter((link) => isAlive('README.md', link))).toEqual([]);
+  expect(wrong.filter((link) => isAlive('README.md', link, isPacked))).toEqual([]);
 });
 
 it('the package contains the file of each built-in story', () => {

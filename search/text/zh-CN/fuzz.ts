@@ -67,7 +67,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.refused': (p) =>
     p.refusing.map(({ server, refusal }) => `服务器 ${server} 拒绝启动（${refusals[refusal]}）`).join('，'),
   'fuzz.missingMembers': (p) =>
-    `缺少 ${p.servers.join('、')}，服务器 ${p.server} 在当前配置或未完成的配置中达不到法定人数`,
+    `缺少 ${p.servers.join('、')}，服务器 ${p.server} 在当前配置或待定配置中达不到法定人数`,
   'fuzz.lostMember': () =>
     '故障都已结束却没有领导者，ZooKeeper 也是如此：法定人数所需的某个投票者在得知自己是成员之前被重启，因而拒绝启动',
   'fuzz.exited': (p) => `服务器 ${list(p.servers, 'zh-CN')} 已退出，且没有重新启动`,

@@ -83,7 +83,7 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'commit-queue-survives': '角色结束时仍在等待的提交，在下一个角色开始时被应用。',
   'apply-twice': '学习者开始服务时，把同步期间收到的事务再应用一次。',
   'restart-forgets-pending':
-    '服务器启动时删除记录未完成重配置的文件（zoo.cfg.dynamic.next），于是再次重启后，它可能领导旧成员，与新成员的领导者并存。',
+    '服务器启动时删除记录待定配置的文件（zoo.cfg.dynamic.next），于是再次重启后，它可能领导旧成员，与新成员的领导者并存。',
   'pending-blocks-joining':
     '见过一次从未提交的变更的服务器，只有在那份配置的法定人数也跟随现任领导者时，才会加入它。',
   'activated-before-commit':

@@ -37,7 +37,7 @@ export const properties = {
   },
   'one change at a time': {
     title: '一次只做一项变更',
-    sentence: '只有没有未完成的配置时，领导者才提出新的配置。',
+    sentence: '只有没有待定配置时，领导者才提出新的配置。',
     damage: '领导者 {leader} 在另一个配置待定时提出了配置 {zxid}',
   },
   'no commit after a hand-over': {
@@ -47,13 +47,13 @@ export const properties = {
   },
   'a change ends': {
     title: '变更终会结束',
-    sentence: '故障结束后，有未完成配置的领导者会及时启用它或退位。',
+    sentence: '故障结束后，有待定配置的领导者会及时启用它或退位。',
     damage: '到 {deadlineUs}，领导者 {leader} 仍带着待定配置在领导',
   },
 } satisfies Partial<PropertyTranslations>;
 
 export const variants = {
-  'restart-forgets-pending': '再次重启会忘记未完成的重配置',
+  'restart-forgets-pending': '再次重启会忘记待定配置',
   'pending-blocks-joining': '失败的重配置使服务器无法加入',
   'activated-before-commit': '学习者启用尚未提交的配置',
   'old-quorum-still-needed': '写入等待已被移除的服务器',
@@ -80,5 +80,5 @@ export const variants = {
   'two-changes-at-once': '可以同时进行两次重配置',
   'version-counts-up': '配置的版本号只是计数器',
   'activate-older': '服务器启用更旧的配置',
-  'pending-not-stored': '未完成的配置只保存在内存中',
+  'pending-not-stored': '待定配置只保存在内存中',
 } satisfies Partial<VariantTranslations>;

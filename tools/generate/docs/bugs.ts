@@ -93,10 +93,7 @@ A *pending* configuration has been proposed by a reconfiguration, but is not yet
 
 ## Open bugs
 
-These bugs are not fixed up to ZooKeeper ${LAST_CHECKED}; [Open bugs](open-bugs.md) describes them in detail. zablab has a fix for each of them.
-\`--bugs fixed\` adds all these fixes, except that of a bug which is injected by its name.
-
-${realBugs(open)}
+[Open bugs](open-bugs.md) lists the bugs that are not fixed up to ZooKeeper ${LAST_CHECKED}. \`fuzz --bug\` simulates each of them in the newest release.
 
 ${aliases.join('\n')}
 

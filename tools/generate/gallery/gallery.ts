@@ -156,10 +156,10 @@ export const entries: readonly GalleryEntry[] = [
 function listing(): string {
   const pictures = entries.map(
     ({ name, caption, story, row }) =>
-      `## ${name}\n\n${wrap(caption)}\n\n${row === null ? '`zablab view --article` opens on this scene.' : `\`zablab view ${story}\` shows this picture at trace entry ${row}.`}\n\n${wrap(`![${caption}](${name}.svg)`)}\n`,
+      `![${name}](${name}.svg)\n\n${wrap(`${row === null ? '`--article`' : `\`${story}\`, entry ${row}`}: ${caption}`)}\n`,
   );
   const intro =
-    'These pictures show built-in stories as [the page](../guides/page.md) draws them. `npm run gallery` regenerates the pictures and this list, and a test fails if they are out of date.\n';
+    '[The page](../guides/page.md) draws these pictures, and `npm run gallery` writes them. Each caption begins with the argument for `zablab view`, and the entry of the trace.\n';
   return `# Gallery\n\n${wrap(intro)}\n${pictures.join('\n')}`;
 }
 

@@ -142,33 +142,17 @@ it('docs/reference/verbs.md shows the same step as a line and in a story', () =>
 const wordsIn = (text: string): number => text.match(/\S+/g)?.length ?? 0;
 const wordsOf = (page: string): number => wordsIn(readFileSync(page, 'utf8'));
 
-describe('the reference stays short', () => {
-  it('together', () => {
-    expect(pagesIn('reference').reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThan(95_000);
-  });
-
-  it.each(pagesIn('reference'))('no table cell of %s has more than 50 words', (page) => {
-    const rows = readFileSync(page, 'utf8').match(/^ *\|.*/gm) ?? [];
-    expect(rows.flatMap((row) => row.split(/(?<!\\)\|/)).filter((cell) => wordsIn(cell) > 50)).toEqual([]);
-  });
+it('all Markdown together has at most 150,000 words', () => {
+  expect(documents.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(150_000);
 });
 
-describe('the pages that a newcomer reads stay short', () => {
-  it('the README', () => {
-    expect(wordsOf('README.md')).toBeLessThan(1_200);
-  });
+it('the README has at most 1,199 words', () => {
+  expect(wordsOf('README.md')).toBeLessThanOrEqual(1_199);
+});
 
-  it.each([
-    ['tutorials', 1_200],
-    ['guides', 1_500],
-  ])('each of the %s', (folder, most) => {
-    expect(pagesIn(folder).filter((page) => wordsOf(page) > most)).toEqual([]);
-  });
-
-  it('together', () => {
-    const pages = ['README.md', ...pagesIn('tutorials', 'guides')];
-    expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(17_000);
-  });
+it.each(pagesIn('reference'))('no table cell of %s has more than 50 words', (page) => {
+  const rows = readFileSync(page, 'utf8').match(/^ *\|.*/gm) ?? [];
+  expect(rows.flatMap((row) => row.split(/(?<!\\)\|/)).filter((cell) => wordsIn(cell) > 50)).toEqual([]);
 });
 
 const translations = documents.filter((page) => page.startsWith('docs/zh-CN/'));

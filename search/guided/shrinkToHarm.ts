@@ -16,7 +16,8 @@ import { changed, withEnsemble } from '../../scenarios/story/parts.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import type { RunParts } from '../../scenarios/run/runWith.ts';
 import { experiment, failing } from '../../scenarios/run/experiment.ts';
-import { budgetOfBlame } from '../../scenarios/run/knownBug.ts';
+import { budgetOfBlame, withFixOf } from '../../scenarios/run/knownBug.ts';
+import { fixesIn, openBugsIn } from '../../scenarios/story/resolve/fixes.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { withProcedureEnd } from '../../scenarios/run/steadyEnd.ts';
 
@@ -199,10 +200,14 @@ class Cause {
   /** Takes one run, and may be true by chance. */
   isNeededFor(story: Scenario, harm: HarmName): boolean {
     const { mistake } = this;
-    if (mistake === null) return true;
+    const { run } = resolveScenario(story);
     const replay = failing({ property: propertyOfHarm(harm), parts: UNWATCHED });
-    const fixed = (run: RunDescription) => withoutMistake(mistake, run);
-    return experiment(resolveScenario(story).run, fixed, { replay, budget: budgetOfBlame() }) !== 'remains';
+    const remains = (fixed: (unfixed: RunDescription) => RunDescription): boolean =>
+      experiment(run, fixed, { replay, budget: budgetOfBlame() }) === 'remains';
+    if (mistake !== null) return !remains((unfixed) => withoutMistake(mistake, unfixed));
+    // No known bug is behind the violation, as after a changed rule. Then none may be behind its harm.
+    const names = [...fixesIn(run), ...openBugsIn(run)];
+    return names.length === 0 || remains((unfixed) => withFixOf({ names }, unfixed));
   }
 
   isBehind(story: Scenario, harm: HarmName): boolean {

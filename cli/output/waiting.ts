@@ -98,6 +98,7 @@ export function withAdvice<Told extends FailureRecord>(
       price: price.map(labelled('record.price')),
       repairs: repairs.map(labelled('record.repair')),
       command,
+      isUpgrade: advice?.remedy?.kind === 'release',
     },
   };
 }

@@ -92,13 +92,16 @@ export async function failureOf(found: Found, wording: Wording, context: Context
   const remedy =
     examined.remedy ??
     ((procedure ?? faults[0]) && (await import('./storyRemedy.ts')).remedyFor(exhibit.story));
+  const part =
+    group.property === STUCK ? null : inquiryPart({ ...examined, ...(remedy && { remedy }) }, told, context);
   return {
     ...brief,
+    facts: factsOf(found, wording, context, part?.inquiry.story ? 'whole' : 'steps'),
     atUs: exhibit.failure.atUs,
     claims: exhibit.claims ?? (hasOpenClaims ? 'unknown' : undefined),
     ...(bugs && { toAccept: { bugs, before: drawn.story.ensemble.fixes ?? [] } }),
     steps: shrunk === null ? [] : writeSteps(story),
-    ...(group.property !== STUCK && inquiryPart({ ...examined, ...(remedy && { remedy }) }, told, context)),
+    ...part,
   };
 }
 
@@ -162,11 +165,24 @@ function noKnownBugTexts({ group, shrunk, story, examined }: Found, context: Con
   return isUnknown ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [];
 }
 
-function factsOf(found: Found, { isDetailed }: Wording, context: Context): readonly Block[] {
+/** @param printed - How much of its story the report has. */
+function factsOf(
+  found: Found,
+  { isDetailed }: Wording,
+  context: Context,
+  printed: 'whole' | 'steps' = 'whole',
+): readonly Block[] {
   const { drawn, shrunk } = found;
+  const { program: name } = drawn;
+  const isWhole = printed === 'whole';
   const label = (id: 'fuzz.program' | 'fuzz.shrunk'): string => context.text({ id, params: {} });
   return [
-    [label('fuzz.program'), drawn.program === undefined ? [] : [drawn.program]],
+    [
+      label('fuzz.program'),
+      name === undefined
+        ? []
+        : [isWhole ? name : context.text({ id: 'fuzz.programApart', params: { name } })],
+    ],
     // A reader must know if the story may have steps that do not matter.
     [label('fuzz.shrunk'), isDetailed || !shrunk?.isDone ? [context.text(shrunkMessage(found))] : []],
   ];

@@ -22,8 +22,8 @@ export const noBadState = {
     ({
       proposalGap: 'Server {server} gets PROPOSAL {zxid} from {peer}, but expects {expected:zxid}',
       commitMismatch:
-        'Server {server} gets COMMIT {zxid} from {peer}, but its oldest pending proposal is {expected:zxid}',
-      commitWithoutProposal: 'Server {server} gets COMMIT {zxid} from {peer}, but has no pending proposal',
+        'Server {server} handles COMMIT {zxid} from {peer}, but its oldest pending proposal is {expected:zxid}',
+      commitWithoutProposal: 'Server {server} handles COMMIT {zxid} from {peer}, but has no pending proposal',
       ackUnknown: 'Server {server} gets ACK {zxid} from {peer}, but has no such proposal',
       newLeaderAckOfOtherEpoch:
         'Server {server} gets ACK {zxid} from {peer}, but expects the ACK of NEWLEADER, {expected:zxid}',

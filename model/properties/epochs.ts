@@ -40,7 +40,9 @@ export const epochsNeverDecrease = {
   damage: (p) =>
     p.why === 'belowPromise'
       ? 'Server {server} follows epoch {after}, although it has promised epoch {before}'
-      : `Server {server} ${p.why === 'unstored' ? 'relies on epoch {before}, but has stored' : 'goes back from epoch {before} to'} {after}`,
+      : p.why === 'unstored'
+        ? 'Server {server} relies on the {epoch}Epoch {before}, but has stored {after}'
+        : 'The {epoch}Epoch of server {server} goes back from {before} to {after}',
   guards: promiseGuards,
   check: check<Ghost>({
     watches: [

@@ -58,6 +58,7 @@ const ofConditions: Readonly<Record<string, Protected>> = {
   'leadership uniqueness: sideBySide': 'overlap',
   'restart preserves acknowledged state: diskLost': 'disk',
   'timeouts are kept: granted': 'clients',
+  'timeouts are kept: expiry': 'clients',
   'timeouts are kept: leftOver': 'zookeeper',
   'timeouts are kept: wrongLength': 'zookeeper',
   'the tree is kept in order: hash': 'zookeeper',

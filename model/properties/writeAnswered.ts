@@ -70,7 +70,7 @@ export const writeAnswered = {
   protects: 'progress',
   harm: 'stuck',
   damage: (p) =>
-    `The faults have ended, and ${
+    `No fault is in force, and ${
       {
         uncommitted: 'leader {server} has neither committed {entry} nor stepped down since {sinceUs}',
         held: 'server {server} has held a request without answering it since {sinceUs}',

@@ -60,7 +60,7 @@ export const outagesInEnglish = {
   'outage.quorumLost': (p: OfLeader & { readonly missing: readonly number[] }) =>
     `leader ${p.leader} lost its quorum, and was without ${list(p.missing, 'en')}${furtherCauses(p)}`,
   'outage.changing': (p: OfLeader & { readonly missing: readonly number[] }) =>
-    `leader ${p.leader} lost at least one of the two quorums that a change of members needs, and was without ${list(p.missing, 'en')}${furtherCauses(p)}`,
+    `leader ${p.leader} lacked at least one of the two quorums that a change of members needs, and was without ${list(p.missing, 'en')}${furtherCauses(p)}`,
   'outage.notLogged': (
     p: OfLeader & { readonly unable: readonly Unable[]; readonly lost: readonly number[] },
   ) =>

@@ -5,10 +5,12 @@ import type { LastingOutage } from '../../scenarios/run/harm/harm.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { groupBy } from '../../sim/data/groupBy.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
+import { behindIgnoredVotes, standingVote } from './ignoredVotes.ts';
 import { isPacket } from './origin.ts';
 import type { Past } from './past.ts';
-import { type Series, type Setback, setbacksIn } from './setbacks.ts';
+import { REFUSALS, type Series, type Setback, setbacksIn } from './setbacks.ts';
 import { type Argument, brokenRule, type Statement, stated } from './step.ts';
+import { stalledProposal } from './violation/ofStalls.ts';
 
 const ORIGINS_MAX = 4;
 
@@ -34,11 +36,23 @@ export function argumentOfOutage(
   // The first setbacks may be late effects of the last fault.
   const lasting = all.filter((series) => (series.at(-1)?.row.t ?? 0) >= (sinceUs + atUs) / 2);
   const [root, ...others] = lasting;
-  return root === undefined ? ofStandstill(scene, all) : ofSeries(scene, root, others);
+  if (root === undefined) return ofStandstill(scene, all);
+  return ofIgnoredVotes(scene, root) ?? ofSeries(scene, root, others);
+}
+
+function ofIgnoredVotes({ past }: Scene, series: Series): Argument | undefined {
+  const [first] = series;
+  const rows = series.map(({ row }) => row);
+  const behind = first.kind === 'ignoredVote' ? behindIgnoredVotes(past, rows) : undefined;
+  if (behind === undefined) return undefined;
+  const ignored = sentence(factOf(first, series.length));
+  const origins = behind.fact.rows.includes(first.row.i) ? behind.origins : [...behind.origins, ignored];
+  return brokenRule('progress', 'getsLeader', behind.servers, behind.fact, ...origins);
 }
 
 const told = (line: Line, times = 1): Statement => stated('happened', { line, times }, { i: line.row });
 const sentence = ({ text, rows }: Statement): Statement => ({ ...stated('fact', { fact: text }), rows });
+const further = ({ text, rows }: Statement): Statement => ({ ...stated('further', { fact: text }), rows });
 
 /** Too few servers run, because some have ended themselves. */
 function ofExits({ past, lines }: Scene): Argument {
@@ -68,12 +82,14 @@ function ofSeries(scene: Scene, root: Series, all: readonly Series[]): Argument 
   const packet = first.kind === 'timeout' || first.kind === 'echo' ? lastPacket(scene, first.row) : undefined;
   // Without a packet, the two have not agreed on their roles.
   const isApart = first.kind === 'timeout' && packet === undefined;
-  const moves = isApart ? lastMoves(scene, awaitedBy(scene, first.row), first.row.i).slice(-1) : [];
+  const moves = isApart
+    ? lastMovesOf(scene, awaitedBy(scene, first.row), first.row.i).slice(-1).map(lastMove)
+    : [];
   const later = others
     .slice(0, ORIGINS_MAX - 1)
     .map((series) => ({ setback: series.find(({ row }) => row.i > first.row.i) ?? series[0], series }))
     .toSorted((a, b) => a.setback.row.i - b.setback.row.i)
-    .map(({ setback, series }) => sentence(factOf(setback, series.length)));
+    .map(({ setback, series }) => further(factOf(setback, series.length)));
   const rule = first.kind === 'heldVote' ? 'votesFlow' : 'getsLeader';
   const servers = [packet?.silent ?? [], first.row.node].flat();
   return brokenRule(
@@ -118,10 +134,8 @@ function lastPacket({ past, servers }: Scene, { node, i }: Pick<TraceRow, 'node'
 function agreedVote({ past, servers }: Scene): Statement | undefined {
   const end = past.rows.length;
   const votes = servers.flatMap((server) => {
-    const [round, change] = [past.last('roundStarted', server, end), past.last('voteChanged', server, end)];
-    if (round === undefined || past.last('stateChanged', server, end)?.data.to !== 'LOOKING') return [];
-    const [row, vote] = change && change.i > round.i ? [change, change.data.after] : [round, round.data.vote];
-    return vote ? { server, row, leader: vote.leader } : [];
+    const standing = standingVote(past, server, end);
+    return standing?.vote ? { server, row: standing.row, leader: standing.vote.leader } : [];
   });
   for (const [leader, same] of groupBy(votes, (vote) => vote.leader)) {
     const quorum = past.after(same[0].server, end).memory?.voters.active;
@@ -134,6 +148,7 @@ function agreedVote({ past, servers }: Scene): Statement | undefined {
 
 /** Decisions with which a server moves towards a leader, or declines to. */
 const MOVES = new Set([
+  ...REFUSALS,
   'stateChanged',
   'roundStarted',
   'voteChanged',
@@ -149,18 +164,19 @@ const MOVES = new Set([
 ]);
 
 /** @returns The last move of each server before a row, in their order. */
-function lastMoves({ past, lines }: Scene, servers: readonly ProcessId[], end: number): readonly Statement[] {
+function lastMovesOf({ past, lines }: Scene, servers: readonly ProcessId[], end: number): readonly Line[] {
   // A server compares its own vote, too.
   const isMove = ({ kind, i, node, data }: TraceRow): boolean =>
     i < end && MOVES.has(kind) && lines.has(i) && (data as { readonly from?: unknown }).from !== node;
   return servers
     .flatMap((id) => lines.get(past.rows.findLast((row) => row.node === id && isMove(row))?.i ?? -1) ?? [])
-    .toSorted((a, b) => a.row - b.row)
-    .map((line) => stated('lastMove', { line }, { i: line.row }));
+    .toSorted((a, b) => a.row - b.row);
 }
 
+const lastMove = (line: Line): Statement => stated('lastMove', { line }, { i: line.row });
+
 /** @returns That a looking server gets no vote from some of the others, if that is so in the second half of the outage. */
-function missedVotes({ past, servers, sinceUs }: Scene): Statement | undefined {
+function missedVotes({ past, servers, sinceUs }: Scene): readonly Statement[] {
   const end = past.rows.length;
   const halfUs = (sinceUs + (past.rows.at(-1)?.t ?? 0)) / 2;
   const votes = past.rows.filter(
@@ -171,9 +187,24 @@ function missedVotes({ past, servers, sinceUs }: Scene): Statement | undefined {
       votes.findLast((row) => row.node === server && row.peer === peer)?.t ?? 0;
     const silent = servers.filter((peer) => peer !== server && lastFrom(peer) < halfUs);
     const row = { t: Math.max(sinceUs, ...silent.map(lastFrom)) };
-    if (silent.length > 0) return stated('missedVotes', { server, silent, row });
+    if (silent.length === 0) continue;
+    const asked = votes.findLast(
+      (vote) => silent.includes(vote.node) && vote.peer === server && vote.t > row.t,
+    );
+    const isUnanswered =
+      asked &&
+      !past.rows.some(
+        (sent) =>
+          sent.i > asked.i && sent.kind === 'send' && sent.node === asked.node && sent.peer === server,
+      );
+    return [
+      stated('missedVotes', { server, silent, row }),
+      ...(isUnanswered
+        ? [stated('leftUnanswered', { server: asked.node, sender: server, row: asked }, asked)]
+        : []),
+    ];
   }
-  return undefined;
+  return [];
 }
 
 /** No attempt ends, so the last move of each server shows what it waits for. */
@@ -182,13 +213,26 @@ function ofStandstill(scene: Scene, earlier: readonly Series[]): Argument {
   const change = past.all('stateChanged').findLast(({ node }) => servers.includes(node));
   if (change === undefined) return [];
   const end = past.rows.length;
+  const moves = lastMovesOf(scene, servers, end);
+  // A server that has done nothing after a refusal or an error is the one that the others wait for.
+  const stop = moves.find(({ row }) => REFUSALS.has(past.rows[row]?.kind ?? ''));
+  if (stop !== undefined) {
+    const others = moves.filter((move) => move !== stop).slice(0, ORIGINS_MAX);
+    const last = stated('lastOfAll', { line: stop }, { i: stop.row });
+    return brokenRule('progress', 'getsLeader', [stop.node], last, ...others.map(lastMove));
+  }
+  const fact = stated('standstill', { servers, row: change });
+  const ofLeader = { past, rows: past.rows, breach: [], values: {}, servers, lineOf: () => undefined };
+  const stall = stalledProposal({ ...ofLeader, server: change.node }).slice(0, ORIGINS_MAX);
+  const leader = stall[0]?.blames;
+  if (leader !== undefined && servers.includes(leader))
+    return brokenRule('progress', 'getsLeader', [leader], fact, ...stall);
   const setback = earlier[0]?.at(-1);
   const origins = [
     setback && setback.kind !== 'ignoredVote' ? sentence(factOf(setback, 1)) : undefined,
-    ...lastMoves(scene, servers, end),
-    agreedVote(scene) ?? missedVotes(scene),
+    ...moves.map(lastMove),
+    ...[agreedVote(scene) ?? missedVotes(scene)].flat(),
     lastPacket(scene, { node: change.node, i: end })?.statement,
   ].filter((origin) => origin !== undefined);
-  const fact = stated('standstill', { servers, row: change });
   return brokenRule('progress', 'getsLeader', servers, fact, ...origins.slice(-ORIGINS_MAX));
 }

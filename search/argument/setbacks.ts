@@ -20,7 +20,7 @@ export type Setback = { readonly row: TraceRow } & (
 /** The same setback of the same server, each time that it has happened. */
 export type Series = readonly [Setback, ...Setback[]];
 
-const REFUSALS = new Set([
+export const REFUSALS: ReadonlySet<string> = new Set([
   'epochRefused',
   'learnerAhead',
   'logUnreadable',
@@ -70,7 +70,10 @@ const reasonOf = ({ data }: TraceRow): string => (data as { readonly reason?: st
 function kindOf(row: TraceRow): Exclude<Setback['kind'], 'heldVote'> | null {
   const reason = reasonOf(row);
   if (REFUSALS.has(row.kind)) return 'refusal';
-  if (row.kind === 'notificationIgnored') return reason === 'notAVoter' ? 'ignoredVote' : null;
+  if (row.kind === 'notificationIgnored') {
+    const isOwn = (row.data as { readonly from: ProcessId }).from === row.node;
+    return reason === 'notAVoter' && !isOwn ? 'ignoredVote' : null;
+  }
   if (!ENDS.has(row.kind)) return null;
   return ECHOES.includes(reason) ? 'echo' : TIMEOUTS.includes(reason) ? 'timeout' : 'refusal';
 }

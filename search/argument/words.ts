@@ -10,7 +10,7 @@ import type { LocalText } from '../../scenarios/text/language.ts';
 import { names, txnText } from '../../scenarios/text/narration/phrases.ts';
 import { pathText } from '../damage/harmWords.ts';
 import type { Origin } from './origin.ts';
-import type { Row } from './past.ts';
+import type { Row, Voters } from './past.ts';
 import { type Commit, type Decision, isReconfig, type Term } from './terms.ts';
 
 /** `docs/guides/zab.md` has the same sentences. */
@@ -326,15 +326,30 @@ export const english = {
   heldVote: (p: { row: At & { node: number }; posted: At; to: number; dialled: number; times: number }) =>
     `a vote from ${p.row.node} to ${p.to} waited from ${at(p.posted)} to ${at(p.row)}, while ${p.row.node} dialled ${p.dialled}, which did not answer${inAll(p.times)}`,
   lastPacket: (p: Of & { row: At & Record<'node' | 'peer', number>; packet: string; isAnswered: boolean }) =>
-    `Until then, the last packet between ${p.server} and the others was ${p.packet} from ${p.row.peer}. ${p.row.node} received it at ${at(p.row)}${p.isAnswered ? '' : ', and sent nothing in reply'}.`,
+    `Pings aside, the last packet between ${p.server} and the others in that attempt was ${p.packet} from ${p.row.peer}. ${p.row.node} received it at ${at(p.row)}${p.isAnswered ? '' : ', and sent nothing in reply'}.`,
   agreedVote: (p: { backers: readonly number[]; leader: number; row: At; quorum: QuorumSystem }) =>
     `Since ${at(p.row)}, ${p.leader} has had the votes of ${names(p.backers)}, which are a quorum of ${votersText(p.quorum)}, but their election has not ended.`,
   missedVotes: (p: Of & { silent: readonly number[]; row: At }) =>
     `${p.server} has received no vote from ${names(p.silent)} after ${at(p.row)}.`,
   standstill: (p: { servers: readonly number[]; row: At }) =>
     `${names(p.servers)} ${p.servers.length === 1 ? 'has not changed its role' : 'have not changed their roles'} since ${at(p.row)}`,
+  further: (p: { fact: Required<LocalText> }) => `A further setback: ${p.fact.en}.`,
+  leftUnanswered: (p: Of & { sender: number; row: At }) =>
+    `${p.server} last received a vote from ${p.sender} at ${at(p.row)}, and has not answered it.`,
+  lastOfAll: ({ line }: { line: Line }) =>
+    `at ${moment(line.atUs)}, ${tell(line, 'en')}. After that, ${line.node} takes no step towards a leader`,
+  votedForOutsider: (p: Of & { leader: number; other: number; row: At }) =>
+    `at ${at(p.row)}, ${p.server} began to vote for ${p.leader}, which is not a voter for ${p.other}`,
+  knowsVoters: (p: Of & Pick<Voters, 'active' | 'pending'>) =>
+    `${p.server} had the voters ${votersText(p.active)}, and ${p.pending ? `the pending voters ${votersText(p.pending.quorum)}` : 'no pending ones'}.`,
+  roundPassedOver: (p: Of & Record<'sender' | 'round' | 'ownRound', number> & { row: At }) =>
+    `at ${at(p.row)}, ${p.server} ignored a message of ${p.sender} from round ${p.round}, which named no candidate. ${p.server} is still in round ${p.ownRound}`,
+  noCandidate: (p: Of & { round: number; row: At }) =>
+    `${p.server} entered round ${p.round} at ${at(p.row)}, and has no candidate.`,
+  olderRound: (p: Of & { sender: number }) =>
+    `${p.server} ignores the votes of ${p.sender}, because their round is older.`,
   lastMove: ({ line }: { line: Line }) =>
-    `The latest decision of ${line.node} by then, at ${moment(line.atUs)}: ${tell(line, 'en')}.`,
+    `The last step of ${line.node} towards a leader, at ${moment(line.atUs)}: ${tell(line, 'en')}.`,
 
   // Elections.
   won: (p: Of & { row: At; voters: readonly number[] }) =>

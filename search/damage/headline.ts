@@ -52,7 +52,8 @@ export function headlineOf(scenario: ResolvedScenario, failure: Failure, found: 
         // A property knows a client by its process, and a story by its number or name.
         const shown = key === 'client' ? clientLabel(scenario, Number(value)) : value;
         if (typeof shown === 'string') return withZxids(shown);
-        return (language === 'en' ? valueText : valueInChinese)(form ? 'zxid' : key, shown);
+        const isZxid = form !== undefined || (values['field'] === 'zxid' && key !== 'server');
+        return (language === 'en' ? valueText : valueInChinese)(isZxid ? 'zxid' : key, shown);
       },
     );
     return text !== undefined && isRead

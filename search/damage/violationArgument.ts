@@ -49,7 +49,16 @@ export function withViolations(ofHarms: Argument, failure: Failure, replay: Repl
   // The false step of a harm says more than a violation that only follows from it.
   const told = harmed.length === 0 ? all : all.filter((violation) => isOtherDecision(violation, decided));
   const steps = told.flatMap((violation) => argumentOf(violation, replay));
-  return [...steps, ...ofHarms];
+  return [...steps.map((step, at) => withoutRepeats(step, steps.slice(0, at))), ...ofHarms];
+}
+
+/** Two violations often come from one decision. */
+function withoutRepeats({ stake, origins, ...step }: Step, earlier: Argument): Step {
+  const told = new Set(
+    earlier.flatMap((other) => [other.stake?.en, ...other.origins.map(({ text }) => text.en)]),
+  );
+  const untold = origins.filter(({ text }) => !told.has(text.en));
+  return { ...step, origins: untold, ...(stake && !told.has(stake.en) && { stake }) };
 }
 
 /** Whether a property checks a step of the argument or another rule, and not the conclusion. */

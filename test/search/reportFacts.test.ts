@@ -41,7 +41,7 @@ it.each([
   ['epoch-not-in-zxid', 'Server 1 has a second, different transaction with the zxid 0.1'],
   [
     'ZOOKEEPER-2247',
-    'The faults have ended, and client 1 has waited since 2.000 s for server 1 to answer a request',
+    'No fault is in force, and client 1 has waited since 2.000 s for server 1 to answer a request',
   ],
 ])('the headline of %s has the values of its check', (bug, headline) => {
   expect(headlineOf(bug).en).toBe(headline);

@@ -145,6 +145,8 @@ export interface FailureRecord extends NamedNote {
   /** What the diagnosis of its story advises. `repairs`: for servers that are already in trouble. */
   readonly advice?: Readonly<Record<'remedies' | 'price' | 'repairs', readonly string[]>> & {
     readonly command: string | null;
+    /** The remedy is another release, so it stands for the release that has the fix. */
+    readonly isUpgrade?: boolean;
   };
   /** What else the search knows about the bug behind it. */
   readonly blameNotes?: readonly string[];

@@ -21,6 +21,7 @@ export function remedyTexts(failure: FailureRecord, context: Context): readonly 
     ...(advice?.price ?? []).map(detail('price')),
     ...(advice?.repairs ?? []),
   ];
+  if (advice?.isUpgrade === true) return found;
   if (fix?.isReleased === true || advice?.remedies.length) return [...(fix ? [fix.text] : []), ...found];
   return [...(precaution ? [precaution.text] : []), ...(fix ? [fix.text] : []), ...found];
 }

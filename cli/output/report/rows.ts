@@ -33,7 +33,7 @@ export function rowsOf(
   ];
   const { facts = [], replays, faults = [] } = failure;
   return [
-    row('rule', ruleTexts(failure, hasTimeline, context)),
+    row('rule', ruleTexts(failure, context)),
     row('place', [placeOf(about, failure) ?? []].flat()),
     row('harm', harmlessTexts(failure, context, hasTimeline)),
     ...facts,
@@ -52,12 +52,11 @@ export function rowsOf(
 /** @returns The violated rule, unless it is the headline. */
 function ruleTexts(
   { sentence, inquiry, explanation, alsoViolated = [] }: FailureRecord,
-  isDetailed: boolean,
   context: Context,
 ): readonly RowText[] {
   if (inquiry === undefined || inquiry.damage === null || sentence === '') return [];
   const bugs = inquiry.mistake?.ofViolation;
-  const isGuard = isDetailed && explanation && 'guard' in explanation;
+  const isGuard = explanation && 'guard' in explanation;
   return [
     sentence,
     ...(isGuard ? [context.text(recordMessage('record.guard'))] : []),

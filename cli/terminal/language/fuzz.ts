@@ -117,6 +117,8 @@ export const fuzzInEnglish = {
   'fuzz.noKnownBug': (p: { release: string }) =>
     `no known bug explains this: no fix made after ${p.release} prevents all of it`,
   'fuzz.program': () => 'clients',
+  'fuzz.programApart': (p: { name: string }) =>
+    `the program "${p.name}"; its requests and the ensemble are in the capsule, and not among the steps below`,
   'fuzz.requests': (p: { requests: number }) => `client programs made ${grouped(p.requests)} requests`,
   'fuzz.replay': () => 'replay',
   'fuzz.runs': () => 'runs',

@@ -10,7 +10,8 @@ export const guardSentences = {
   counting: 'After a vote of {peer}, server {server} counts the votes of {voters} instead of {expected}',
   lastWait: 'In its finalize wait for {own}, server {server} overlooks the better vote of {peer} for {vote}',
   decision: 'Server {server} begins its finalize wait without a quorum (votes from: {voters})',
-  joins: 'Server {server} accepts a leader without the votes of a quorum and of that leader',
+  joins:
+    'Server {server} accepts a leader before it has both the votes of a quorum for it and its word that it is LEADING',
   staysOut: 'Server {server} keeps looking, although a quorum and its leader have answered',
   refusal: 'Server {server} refuses epoch {epoch} of {peer}, although it has promised no higher one',
   promised: 'Server {server} acknowledges epoch {epoch} of {peer}, although its {field} is {found}',

@@ -42,9 +42,10 @@ function judgeEcho(done: TransactionBody, { body }: Reply): Judgement {
   const expected = done.type === 'reconfig' ? done.data : 'parentCreations' in done ? done.path : null;
   const got = body?.type === 'data' ? body.data : body !== null && 'path' in body ? body.path : null;
   const linesOf = (text: string | null) => text?.split('\n').sort();
-  return equalValues(linesOf(expected), linesOf(got))
-    ? 'held'
-    : { expected: String(expected), got: String(got) };
+  const [due, found] = [linesOf(expected), linesOf(got)];
+  const only = (own?: readonly string[], other?: readonly string[]): string =>
+    own?.filter((line) => !other?.includes(line)).join(', ') || 'nothing';
+  return equalValues(due, found) ? 'held' : { expected: only(due, found), got: only(found, due) };
 }
 
 /** @param asker - Null if it is not known who the client is. */

@@ -75,6 +75,8 @@ export const timeoutsKept = {
         'Server {server} gives up a new leadership after {waitedMs} ms, although no fault has hit the election',
       early: 'A timeout of server {server} ends after {waitedMs} ms, but must last {limitMs} ms',
       late: 'A timeout of server {server} has lasted {waitedMs} ms, but must end within {limitMs} ms',
+      expiry:
+        'Server {server} ends a session after {waitedMs} ms of silence, but its timeout is {limitMs} ms',
       granted:
         'Server {server} grants a session timeout of {waitedMs} ms, but its settings give {limitMs} ms',
       leftOver: 'The timer {timer} of server {server} still runs, although its wait has ended',

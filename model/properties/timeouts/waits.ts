@@ -187,7 +187,10 @@ export function onExpired(
     return null;
   const { silentMs, timeoutMs } = expiry;
   const sinceUs = atUs - silentMs * 1_000;
-  if (silentMs < timeoutMs) return mistimed(scene, 'early', process, sinceUs, timeoutMs * 1_000);
+  if (silentMs < timeoutMs) {
+    const { rows, values } = mistimed(scene, 'early', process, sinceUs, timeoutMs * 1_000);
+    return { rows, values: { ...values, what: 'expiry' } };
+  }
   if (silentMs * 1_000 <= timeoutMs * 1_000 + ticksUs(server, 1) + ROUNDING_US) return HELD;
   // Timers that end during a pause fire when it does.
   return atUs - scene.quiet.sinceUs > ROUNDING_US

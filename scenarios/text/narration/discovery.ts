@@ -47,7 +47,7 @@ export const discoveryInEnglish = {
       ? `${p.server} counts ${p.learner}'s promise${remark(p, 'notNewer', `: ${p.learner}'s history is not newer`)}`
       : `${p.server} does not count ${p.learner}'s promise`,
   'line.learnerAhead': (p: Brief & Seen<'learnerAhead'>) =>
-    `${p.server} rejects ${p.learner}: its history (${history(p.theirs)}) is newer than ${p.server}'s own${aside(p, ` (${history(p.ours)})`)}`,
+    `${p.server} rejects ${p.learner}: it finds ${p.learner}'s history (${history(p.theirs)}) newer than its own${aside(p, ` (${history(p.ours)})`)}`,
   'line.epochEstablished': (
     p: { server: number; epoch: number } & Counted & Remarked<'epochEstablished'>,
   ) => {

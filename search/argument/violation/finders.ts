@@ -4,18 +4,22 @@ import {
   configuration,
   earlier,
   failedWrite,
+  fallenEpoch,
   heard,
   input,
   lastEnds,
   lastExchange,
+  pendingVoters,
   promise,
   reason,
   sender,
   tally,
   timerBehind,
+  toObserver,
   lastValue,
   voters,
 } from './ofDecisions.ts';
+import { stalledProposal, unactivated } from './ofStalls.ts';
 import {
   acks,
   lastStart,
@@ -23,6 +27,7 @@ import {
   snapshot,
   synchronisation,
   unacknowledged,
+  unservedCommit,
   unappliedLog,
   way,
 } from './ofTransactions.ts';
@@ -42,9 +47,10 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
     [voters, tally, input],
   ],
   [
-    ['refusal', 'promiseOnce', 'epochs never decrease'],
+    ['refusal', 'promiseOnce'],
     [promise, lastValue('acceptedEpoch'), input],
   ],
+  [['epochs never decrease'], [fallenEpoch, input]],
   [
     ['promised', 'ownHistory'],
     [lastValue(), input],
@@ -91,9 +97,9 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   [['no protocol violation'], [sender, synchronisation]],
   [
     ['no protocol violation: proposalGap', 'no protocol violation: commitMismatch'],
-    [way('applied', 'expected'), way(undefined, 'zxid'), sender],
+    [way('applied', 'expected'), unservedCommit, way(undefined, 'zxid'), sender],
   ],
-  [['no protocol violation: commitWithoutProposal'], [way('logged', 'zxid'), sender]],
+  [['no protocol violation: commitWithoutProposal'], [toObserver, way('logged', 'zxid'), sender]],
   [['no protocol violation: committedLogGap'], [misplaced('applied')]],
   [['stored'], [failedWrite, input]],
   [
@@ -109,7 +115,8 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   [['timeouts are kept: slow'], [timerBehind, tally]],
   [['timeouts are kept: secondAttempt'], [reason, lastExchange]],
   [['a leader is established'], [lastEnds, lastExchange]],
-  [['a change ends'], [configuration, lastExchange]],
+  [['unrefused'], [pendingVoters, input]],
+  [['a change ends'], [stalledProposal, configuration, lastExchange]],
   [['a request is answered'], [unanswered]],
   [['a request is answered: uncommitted'], [acks, unacknowledged]],
   [['a write reaches every server'], [way('applied', 'zxid'), lastEnds]],
@@ -121,16 +128,14 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   [['the tree is kept in order'], [znode, input]],
   [
     ['replies match the reference', 'answers are current'],
-    [proposal, znode],
+    [unactivated, proposal, znode],
   ],
   [
     ['events match the reference', 'an event comes before the data', 'a watch fires'],
     [watch, input],
   ],
-  [
-    ['a live session does not expire', 'a silent session expires'],
-    [reason, session],
-  ],
+  [['a live session does not expire'], [reason, session]],
+  [['a silent session expires'], [stalledProposal, session]],
   [
     [
       'one configuration per version',
@@ -139,7 +144,7 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
       'no leader under an older configuration',
       'a learner follows its configuration',
     ],
-    [earlier, configuration, input],
+    [unactivated, earlier, configuration, input],
   ],
 ];
 

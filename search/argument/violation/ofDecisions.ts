@@ -107,6 +107,20 @@ export const lastValue =
     return origin ? [clue('became', { server, name, value, was: change?.was, origin }, origin.row)] : [];
   };
 
+/** The epoch that has gone back, and what its file has if that differs. */
+export const fallenEpoch: Finder = (scene) => {
+  const { server, values } = scene;
+  const name = values['epoch'] === 'current' ? 'currentEpoch' : 'acceptedEpoch';
+  const frame = frameOf(scene, server);
+  const value = frame?.contents.cells[name];
+  const differs = typeof value === 'number' && value !== frame?.memory?.[name];
+  return [
+    ...(name === 'acceptedEpoch' ? promise(scene) : []),
+    ...lastValue(name)(scene),
+    ...(differs ? [clue('inFile', { server, name, value })] : []),
+  ];
+};
+
 /** The last promise before the one that is in question. */
 export const promise: Finder = (scene) => {
   const { past, server } = scene;
@@ -124,6 +138,29 @@ export const voters: Finder = (scene) => {
   const own =
     row !== undefined && frameOf(scene, server) ? past.before(server, row).memory?.voters : undefined;
   return own ? [clue('voters', { server, active: own.active, pending: own.pending?.quorum })] : [];
+};
+
+/** The voters that a reconfig asks for, and the learners that its leader has synchronised. */
+export const pendingVoters: Finder = (scene) => {
+  const { server, past, values, servers } = scene;
+  const quorum = frameOf(scene, server)?.memory?.voters.pending?.quorum;
+  if (quorum === undefined || values['expected'] !== 'NEWCONFIGNOQUORUM') return [];
+  const follows = (id: ProcessId): boolean =>
+    frameOf(scene, id)?.memory !== null &&
+    past.last('stateChanged', id, lastRowOf(scene))?.data.leader === server;
+  const present = quorum.voters.filter((id) => servers.includes(id) && follows(id));
+  return [clue('pendingVoters', { server, quorum, present })];
+};
+
+/** An observer gets each transaction in one INFORM. */
+export const toObserver: Finder = (scene) => {
+  const { past, server, values } = scene;
+  const role = past.last('stateChanged', server, lastRowOf(scene), ({ i }) => i < (scene.breach[0]?.i ?? 0));
+  const sync = past.all('syncDecided').findLast(({ data }) => data.learner === server);
+  const commit = past.all('committed').findLast(({ data }) => data.zxid === values['zxid']);
+  // A synchronisation sends earlier transactions with a COMMIT, also to an observer.
+  if (role?.data.to !== 'OBSERVING' || !sync || !commit || commit.i < sync.i) return [];
+  return [{ ...clue('toObserver', { row: commit, server }, commit), blames: commit.node }];
 };
 
 /** The last vote of each server that has come in the current election. */

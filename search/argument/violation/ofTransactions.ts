@@ -60,7 +60,7 @@ function unreceived(scene: Scene, server: ProcessId, record: LogRecord): readonl
   const proposed = scene.past.all('proposed').findLast(({ data }) => data.record.zxid === record.zxid);
   if (proposed === undefined || proposed.i < (sync?.i ?? 0))
     return [
-      { ...clue('neverSent', { server, record }), ...(sync && { blames: sync.node }) },
+      { ...clue('neverSent', { server, record, proposed }), ...(sync && { blames: sync.node }) },
       ...syncClue(scene, server),
     ];
   const receivers = [
@@ -228,7 +228,15 @@ export function acksOf(scene: Scene, leader: ProcessId, zxid: number | undefined
     .all('ackCounted')
     .filter((row) => row.node === leader && isOfIt(row))
     .map(({ data }) => data.learner);
-  return [clue('acks', { row: proposed, senders, counted }, proposed)];
+  const isCommitted = past.all('committed').some(isOfIt);
+  const own = past
+    .all('logSynced')
+    .find(({ node, i, data }) => node === leader && i > proposed.i && data.zxid >= proposed.data.record.zxid);
+  const uncounted =
+    own && !isCommitted && !counted.includes(leader)
+      ? [clue('ownAck', { row: own, record: proposed.data.record, upTo: own.data.zxid }, own)]
+      : [];
+  return [clue('acks', { row: proposed, senders, counted }, proposed), ...uncounted];
 }
 
 export const acks: Finder = (scene) => {
@@ -239,16 +247,31 @@ export const acks: Finder = (scene) => {
 };
 
 /** The way of a proposal to the first follower that has not acknowledged it. */
-export const unacknowledged: Finder = (scene) => {
-  const { past, server, values } = scene;
-  const zxid = numberIn(values, 'zxid');
-  const silent = scene.servers.find(
-    (id) =>
-      past.last('stateChanged', id, lastRowOf(scene))?.data.leader === server &&
-      id !== server &&
-      past.last('ackSent', id, lastRowOf(scene), ({ data }) => data.zxid === zxid) === undefined,
-  );
+export function unacknowledgedBy(scene: Scene, leader: ProcessId, zxid: number | undefined): readonly Clue[] {
+  const { past } = scene;
+  const silent = scene.servers.find((id) => {
+    const role = past.last('stateChanged', id, lastRowOf(scene))?.data;
+    const ack = past.last('ackSent', id, lastRowOf(scene), ({ data }) => data.zxid === zxid);
+    return role?.to === 'FOLLOWING' && role.leader === leader && ack === undefined;
+  });
   return silent === undefined ? [] : wayOf(scene, silent, zxid, 'synced');
+}
+
+export const unacknowledged: Finder = (scene) =>
+  unacknowledgedBy(scene, scene.server, numberIn(scene.values, 'zxid'));
+
+/** A COMMIT that comes during a synchronisation must be kept until the learner serves. */
+export const unservedCommit: Finder = (scene) => {
+  const { past, server, rows, values } = scene;
+  const ready = past.last('learnerReady', server, lastRowOf(scene));
+  const sync = ready && past.last('syncReceived', server, ready.i);
+  const zxid = numberIn(values, 'expected');
+  if (ready === undefined || sync === undefined || zxid === undefined) return [];
+  const commit = rows.slice(sync.i, ready.i).find((row) => {
+    const message = row.kind === 'deliver' && row.node === server ? messageIn(row) : null;
+    return message?.type === 'commit' && message.zxid === zxid;
+  });
+  return commit ? [clue('unservedCommit', { row: ready, zxid }, ready)] : [];
 };
 
 /** The last snapshot of a server, if its name and its contents differ. */

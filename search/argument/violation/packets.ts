@@ -40,8 +40,11 @@ export function packetText(message: ZabMessage): string {
       return `${name} ${zxidAsPair(message.record.zxid)}`;
     case 'request':
       return `${name} (${operationText(message.request.operation)})`;
-    case 'ask':
-      return `${requestText(message.request)} (xid ${message.xid})`;
+    case 'ask': {
+      const { request, xid } = message;
+      const seen = 'relativeZxid' in request ? `, last seen zxid ${zxidAsPair(request.relativeZxid)}` : '';
+      return `${requestText(request)} (xid ${xid}${seen})`;
+    }
     case 'clientRequest':
       return `${requestText(message.operation)} (xid ${message.cxid})`;
     case 'answer':

@@ -88,12 +88,12 @@ export const english = {
 
   // Decisions.
   onPacket: (p: Packet & Peer) =>
-    `That followed from ${p.packet}, which ${p.row.node} received from ${party(p)} at ${at(p.row)}.`,
+    `The violation followed from ${p.packet}, which ${p.row.node} received from ${party(p)} at ${at(p.row)}.`,
   onTimer: (p: At & { timer: string }) =>
-    `That followed from the timer ${p.timer} of ${p.row.node}, which fired at ${at(p.row)}.`,
+    `The violation followed from the timer ${p.timer} of ${p.row.node}, which fired at ${at(p.row)}.`,
   onClose: (p: At & Peer) =>
-    `That followed from the end of a connection between ${p.row.node} and ${party(p)}, at ${at(p.row)}.`,
-  onStart: (p: At) => `That followed from the start of ${p.row.node} at ${at(p.row)}.`,
+    `The violation followed from the end of a connection between ${p.row.node} and ${party(p)}, at ${at(p.row)}.`,
+  onStart: (p: At) => `The violation followed from the start of ${p.row.node} at ${at(p.row)}.`,
   sent: (p: Packet & { after: string | null }) =>
     `${p.row.node} sent ${p.packet} at ${at(p.row)}${p.after === null ? '' : `, after it had received ${p.after}`}.`,
   earlier: (p: At & { line: Text }) => `Before, at ${at(p.row)}: ${p.line.en}.`,
@@ -137,7 +137,21 @@ export const english = {
   got: (p: About & From) => `${p.server} got ${whole(p.record)} ${when(p.origin)}.`,
   underWay: (p: At & { record: LogRecord }) =>
     `${p.row.node} sent ${whole(p.record)} to ${p.row.peer} at ${at(p.row)}, and it has not arrived.`,
-  neverSent: (p: About) => `No leader has sent ${whole(p.record)} to ${p.server}.`,
+  neverSent: (p: About & { proposed: Event | undefined }) =>
+    `No leader has sent ${whole(p.record)} to ${p.server}${p.proposed ? `; ${p.proposed.node} had proposed it at ${at(p.proposed)}` : ''}.`,
+  unservedCommit: (p: At & { zxid: number }) =>
+    `The COMMIT of ${id(p)} came while ${p.row.node} was being synchronised, before it began to serve at ${at(p.row)}.`,
+  toObserver: (p: Of & { row: Row<'committed'> }) =>
+    `Leader ${p.row.node} committed ${id(p.row.data)} at ${at(p.row)}, and sent a COMMIT to ${p.server}. That is an observer, which must get an INFORM with the transaction.`,
+  stalled: ({ row }: { row: Row<'proposed'> }) =>
+    `Leader ${row.node} still leads, but has not committed ${id(row.data.record)}, so it can commit no later transaction.`,
+  ownAck: (p: At & { record: LogRecord; upTo: number }) =>
+    `${p.row.node} itself has had ${id(p.record)} in its log since ${at(p.row)}, when it flushed all up to ${zxidAsPair(p.upTo)}, and has not counted its own ACK of it.`,
+  unactivated: (p: { row: Row<'applied'>; version: number }) =>
+    `${p.row.node} applied the reconfig ${id(p.row.data)} at ${at(p.row)}, and still uses configuration ${zxidAsPair(p.version)}.`,
+  pendingVoters: (p: Of & { quorum: QuorumSystem; present: readonly number[] }) =>
+    `The new configuration needs ${quorumText(p.quorum)}. Of those, ${p.server} has on its side only ${orNone(p.present)}.`,
+  inFile: (p: Of & { name: string; value: number }) => `The file ${p.name} of ${p.server} has ${p.value}.`,
   sentToOthers: (p: At & About & { receivers: readonly number[] }) =>
     `Leader ${p.row.node} proposed ${whole(p.record)} at ${at(p.row)}, and has ${p.receivers.length === 0 ? 'sent it to no server' : `sent it to ${names(p.receivers)}, but not to ${p.server}`}.`,
   commitWithheld: (p: At & About & { receivers: readonly number[] }) =>

@@ -275,12 +275,25 @@ export const chinese: Translation<typeof english> = {
   heldVote: (p) =>
     `${p.row.node} 发给 ${p.to} 的一张选票从 ${at(p.posted)} 等到 ${at(p.row)}，其间 ${p.row.node} 在连接没有应答的 ${p.dialled}${inAll(p.times)}`,
   lastPacket: ({ server, row, packet, isAnswered }) =>
-    `在此之前，${server} 与其他服务器之间的最后一个包是 ${row.peer} 的 ${packet}。${row.node} 在 ${at(row)} 收到了它${isAnswered ? '' : '，但没有任何回复'}。`,
+    `在那次尝试中，除心跳外，${server} 与其他服务器之间的最后一个包是 ${row.peer} 的 ${packet}。${row.node} 在 ${at(row)} 收到了它${isAnswered ? '' : '，但没有任何回复'}。`,
   agreedVote: (p) =>
     `从 ${at(p.row)} 起，${p.leader} 就有 ${names(p.backers)} 的选票，已是 ${votersText(p.quorum)} 的法定人数，但它们的选举没有结束。`,
   missedVotes: (p) => `${p.server} 在 ${at(p.row)} 之后没有收到过 ${names(p.silent)} 的选票。`,
   standstill: (p) => `${names(p.servers)} 从 ${at(p.row)} 起就没有改变过角色`,
-  lastMove: ({ line }) => `${line.node} 此前最后的决定在 ${moment(line.atUs)}：${tell(line, 'zh-CN')}。`,
+  further: (p) => `另一个挫折：${p.fact['zh-CN']}。`,
+  leftUnanswered: (p) => `${p.server} 最后一次收到 ${p.sender} 的选票是在 ${at(p.row)}，没有回复。`,
+  lastOfAll: ({ line }) =>
+    `在 ${moment(line.atUs)}，${tell(line, 'zh-CN')}。此后 ${line.node} 再没有为产生领导者做过任何事`,
+  votedForOutsider: (p) =>
+    `在 ${at(p.row)}，${p.server} 开始投票给 ${p.leader}，而对 ${p.other} 来说它不是投票者`,
+  knowsVoters: (p) =>
+    `${p.server} 的投票者是 ${votersText(p.active)}，${p.pending ? `待定的投票者是 ${votersText(p.pending.quorum)}` : '没有待定的投票者'}。`,
+  roundPassedOver: (p) =>
+    `在 ${at(p.row)}，${p.server} 忽略了 ${p.sender} 第 ${p.round} 轮的一条没有候选人的消息。${p.server} 仍停在第 ${p.ownRound} 轮`,
+  noCandidate: (p) => `${p.server} 在 ${at(p.row)} 进入第 ${p.round} 轮，没有候选人。`,
+  olderRound: (p) => `${p.server} 忽略 ${p.sender} 的选票，因为其轮次较旧。`,
+  lastMove: ({ line }) =>
+    `${line.node} 为产生领导者所做的最后一步在 ${moment(line.atUs)}：${tell(line, 'zh-CN')}。`,
 
   won: (p) =>
     `${p.server} 在 ${at(p.row)} ${p.voters.length === 1 ? '只凭自己的选票' : `凭 ${names(p.voters)} 的选票`}当选。`,

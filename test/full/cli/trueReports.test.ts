@@ -230,7 +230,9 @@ it('a learner that keeps too much does not make the answers of its leader lost',
 });
 
 it('a violation is told by what the server has done, and predicts nothing', async () => {
-  expect(await typed('run unstored.yaml')).toContain('Server 1 relies on epoch 1, but has stored 0');
+  expect(await typed('run unstored.yaml')).toContain(
+    'Server 1 relies on the acceptedEpoch 1, but has stored 0',
+  );
 });
 
 it('a write is not lost because the leader that has answered it is killed', async () => {

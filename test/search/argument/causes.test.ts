@@ -26,6 +26,7 @@ import { argumentIn, withOutage } from '../../../search/damage/harmArgument.ts';
 import { inquire } from '../../../search/damage/inquiry.ts';
 import { ofStories } from '../../../search/subjects/stories.ts';
 import { slowCase } from '../../support/amount.ts';
+import { storedFailure } from '../../../tools/generate/pins/storedFailures.ts';
 import { given } from '../../support/given.ts';
 import { expectTrue } from './statements.mjs';
 
@@ -156,6 +157,35 @@ describe('an outage', () => {
       );
     expect([hasRow('post', postedS), hasRow('refused', sentS, 2)]).toEqual([true, true]);
     expect(textsOf([given(step)]).join(' ')).toMatch(/1 gives up on 3.*3 gives up leading/);
+  });
+
+  it.each([
+    ['vote-for-removed-server', 2, /at 2\.0\d\d s, 2 began to vote for 3, which is not a voter for 4/],
+    [
+      'joiner-round-ignored',
+      1,
+      /at 1\.054 s, 1 ignored a message of 4 from round 2, which named no candidate/,
+    ],
+  ])('of %s begins at the decision behind the ignored votes', (bug, server, says) => {
+    const scenario = resolveScenario(given(storedFailure(bug)));
+    const [step] = withOutage(scenario, harmsOf(scenario), []);
+    expect([step?.servers[0], step?.text.en]).toEqual([server, expect.stringMatching(says)]);
+  });
+
+  it('begins at a server that cannot begin an election, and counts no vote of an earlier one', () => {
+    const scenario = resolveScenario({
+      zablab: 3,
+      ensemble: { servers: 3, release: '3.4.14' },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '10s', failDisk: [1, 3], failures: 1 },
+        { at: '30s', write: { through: 3, path: '/x', value: '1' } },
+      ],
+      until: '405s',
+    });
+    const texts = textsOf(withOutage(scenario, harmsOf(scenario), []));
+    expect(texts[0]).toMatch(/3 reads its data from disk again.*cannot begin an election/);
+    expect(texts.join(' ')).not.toContain('has had the votes');
   });
 
   it('names each server that has ended itself, if too few are left', () => {

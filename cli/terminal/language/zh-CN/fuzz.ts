@@ -75,6 +75,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.shrinkError': (p) => `未缩短：缩短因出错而中止：${p.error}`,
   'fuzz.noKnownBug': (p) => `没有已知缺陷能解释：${p.release} 之后的修复都不能避免这一切`,
   'fuzz.program': () => '客户端',
+  'fuzz.programApart': (p) => `程序“${p.name}”；它的请求和集群都在胶囊里，不在下面的步骤中`,
   'fuzz.requests': (p) => `程序发出了 ${grouped(p.requests)} 个请求`,
   'fuzz.replay': () => '重放',
   'fuzz.runs': () => '运行',

@@ -37,7 +37,7 @@ export const discoveryInChinese: Translation<typeof discoveryInEnglish> = {
       ? `服务器 ${p.server} 计入 ${p.learner} 的承诺${remark(p, 'notNewer', `：${p.learner} 的历史并不更新`)}`
       : `服务器 ${p.server} 不计入 ${p.learner} 的承诺`,
   'line.learnerAhead': (p) =>
-    `服务器 ${p.server} 拒绝 ${p.learner}：它的历史（${history(p.theirs)}）比自己的（${history(p.ours)}）更新`,
+    `服务器 ${p.server} 拒绝 ${p.learner}：它认为对方的历史（${history(p.theirs)}）比自己的（${history(p.ours)}）更新`,
   'line.epochEstablished': (p) => {
     const voters = `${names(p.voters)}${asQuorum(p)}`;
     return `服务器 ${p.server} 取得纪元 ${p.epoch}：${remark(p, 'promised', `${voters}已承诺不再跟随更旧的领导者`, `它计入了 ${voters}`)}`;

@@ -12,6 +12,7 @@ export const properties = {
         secondAttempt: '没有故障干扰选举，服务器 {server} 却在 {waitedMs} 毫秒后放弃了新的领导关系',
         early: '服务器 {server} 的一个超时应持续 {limitMs} 毫秒，却在 {waitedMs} 毫秒后就结束了',
         late: '服务器 {server} 的一个超时应在 {limitMs} 毫秒内结束，却已持续 {waitedMs} 毫秒',
+        expiry: '会话超时是 {limitMs} 毫秒，服务器 {server} 却在它沉默 {waitedMs} 毫秒后就结束了它',
         granted: '服务器 {server} 给出的会话超时是 {waitedMs} 毫秒，而按配置应为 {limitMs} 毫秒',
         leftOver: '等待已经结束，服务器 {server} 的定时器 {timer} 却仍在运行',
         notSet: '服务器 {server} 在等待，却没有设置定时器 {timer}',

@@ -15,7 +15,7 @@ export const properties = {
     damage: (p) =>
       p.why === 'belowPromise'
         ? '服务器 {server} 已承诺纪元 {before}，却跟随纪元 {after}'
-        : `服务器 {server} ${p.why === 'unstored' ? '依赖纪元 {before}，存下的却是' : '从纪元 {before} 退回到'} {after}`,
+        : `服务器 {server} ${p.why === 'unstored' ? '依赖 {epoch}Epoch {before}，存下的却是' : '的 {epoch}Epoch 从 {before} 退回到'} {after}`,
   },
   'a new epoch is higher': {
     title: '新纪元更高',

@@ -10,7 +10,7 @@ export const translatedGuards: Readonly<Record<GuardName, string>> = {
   counting: '收到 {peer} 的选票后，服务器 {server} 计入的是 {voters} 的选票，而不是 {expected} 的',
   lastWait: '服务器 {server} 在为 {own} 作最后的等待时，漏掉了 {peer} 投给 {vote} 的更优选票',
   decision: '服务器 {server} 未获法定人数就开始了最后的等待（选票来自：{voters}）',
-  joins: '服务器 {server} 未收到法定人数和领导者本身的选票，就接受了该领导者',
+  joins: '服务器 {server} 还没有同时得到法定人数的选票和领导者自己的 LEADING 声明，就接受了该领导者',
   staysOut: '法定人数及其领导者已经回复，服务器 {server} 却仍在寻找领导者',
   refusal: '服务器 {server} 没有承诺过更高的纪元，却拒绝了 {peer} 的纪元 {epoch}',
   promised: '服务器 {server} 的 {field} 是 {found}，却确认了 {peer} 的纪元 {epoch}',

@@ -167,7 +167,7 @@ export const properties = {
     sentence:
       '在不再受干扰的集群中，每个请求都会及时得到应答，除非服务器断开客户端。即使客户端已经离开，领导者也会提交每个提案，否则就退位。不断重试的客户端终会得到应答。',
     damage: (p) =>
-      `故障已经结束，${
+      `没有任何故障在起作用，${
         {
           uncommitted: '领导者 {server} 从 {sinceUs} 起既没有提交 {entry}，也没有退位',
           held: '服务器 {server} 从 {sinceUs} 起一直压着一个请求不应答',

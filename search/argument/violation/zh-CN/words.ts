@@ -56,10 +56,10 @@ export const chinese: Translation<typeof english> = {
   stakeOfAssertion: (p) =>
     `关系到：${p.isClient ? '对客户端的保证' : '进展'}，也许不止于此：运行无法继续，因此看不到后果。`,
 
-  onPacket: (p) => `起因是 ${p.row.node} 在 ${at(p.row)} 收到${party(p.peer)}的 ${p.packet}。`,
-  onTimer: (p) => `起因是 ${p.row.node} 的定时器 ${p.timer} 在 ${at(p.row)} 触发。`,
-  onClose: (p) => `起因是 ${p.row.node} 与${party(p.peer)}的连接在 ${at(p.row)} 结束。`,
-  onStart: (p) => `起因是 ${p.row.node} 在 ${at(p.row)} 启动。`,
+  onPacket: (p) => `违反的起因是 ${p.row.node} 在 ${at(p.row)} 收到${party(p.peer)}的 ${p.packet}。`,
+  onTimer: (p) => `违反的起因是 ${p.row.node} 的定时器 ${p.timer} 在 ${at(p.row)} 触发。`,
+  onClose: (p) => `违反的起因是 ${p.row.node} 与${party(p.peer)}的连接在 ${at(p.row)} 结束。`,
+  onStart: (p) => `违反的起因是 ${p.row.node} 在 ${at(p.row)} 启动。`,
   sent: (p) =>
     `${p.row.node} ${p.after === null ? '' : `收到 ${p.after} 之后，`}在 ${at(p.row)} 发出了 ${p.packet}。`,
   earlier: (p) => `此前在 ${at(p.row)}：${p.line['zh-CN']}。`,
@@ -88,7 +88,20 @@ export const chinese: Translation<typeof english> = {
     `${p.server} ${p.isOfDisk ? '重启时读取的内容中' : ''}丢失了 ${id(p.record)}${when(p.origin)}。`,
   got: (p) => `${p.server} 得到了 ${whole(p.record)}${when(p.origin)}。`,
   underWay: (p) => `${p.row.node} 在 ${at(p.row)} 把 ${whole(p.record)}发给了 ${p.row.peer}，但它尚未到达。`,
-  neverSent: (p) => `没有任何领导者把 ${whole(p.record)}发给 ${p.server}。`,
+  neverSent: (p) =>
+    `没有任何领导者把 ${whole(p.record)}发给 ${p.server}${p.proposed ? `；${p.proposed.node} 已在 ${at(p.proposed)} 提出它` : ''}。`,
+  unservedCommit: (p) => `${id(p)} 的 COMMIT 到达时，${p.row.node} 还在同步，它到 ${at(p.row)} 才开始服务。`,
+  toObserver: (p) =>
+    `领导者 ${p.row.node} 在 ${at(p.row)} 提交了 ${id(p.row.data)}，并向 ${p.server} 发送了 COMMIT。它是观察者，应当收到带有该事务的 INFORM。`,
+  stalled: ({ row }) =>
+    `领导者 ${row.node} 仍在领导，却没有提交 ${id(row.data.record)}，所以之后的事务都无法提交。`,
+  ownAck: (p) =>
+    `${p.row.node} 在 ${at(p.row)} 把日志刷写到 ${zxidAsPair(p.upTo)}，${id(p.record)} 从那时起就在它的日志里，它却没有计入自己对它的 ACK。`,
+  unactivated: (p) =>
+    `${p.row.node} 在 ${at(p.row)} 应用了重配置 ${id(p.row.data)}，却仍在使用配置 ${zxidAsPair(p.version)}。`,
+  pendingVoters: (p) =>
+    `新配置需要${quorumText(p.quorum)}。其中${p.present.length === 0 ? `没有一台站在 ${p.server} 一边` : `站在 ${p.server} 一边的只有 ${list(p.present, 'zh-CN')}`}。`,
+  inFile: (p) => `${p.server} 的文件 ${p.name} 里是 ${p.value}。`,
   sentToOthers: (p) =>
     `领导者 ${p.row.node} 在 ${at(p.row)} 提出了 ${whole(p.record)}，${p.receivers.length === 0 ? '却没有发给任何服务器' : `发给了 ${names(p.receivers)}，却没有发给 ${p.server}`}。`,
   commitWithheld: (p) =>

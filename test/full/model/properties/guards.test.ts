@@ -134,7 +134,7 @@ it('a broken guard of the election is shrunk, and has its own headline', async (
   const { failure } = built.playStory(scenario);
   if (failure === null) throw new Error('the shrunk story passes');
   const { damage } = built.inquire(scenario, failure);
-  expect(damage.headline.en).toMatch(/^Server \d accepts a leader without the votes of a quorum/);
+  expect(damage.headline.en).toMatch(/^Server \d accepts a leader before it has both the votes/);
   expect(damage.headline['zh-CN']).toContain('就接受了该领导者');
 });
 

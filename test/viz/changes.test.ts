@@ -45,6 +45,19 @@ it('each change is named', () => {
 });
 
 it.each([
+  [{ seed: '1', settings: { 'start.5': '4000ms', 'zxid.2': '0', 'round.1': '1' } }, []],
+  [{ settings: { 'start.5': '4s', 'start.4': '0.5s' } }, ['4 starts at 0.5s']],
+  [{ settings: { 'start.5': '4s', until: '20s' } }, ['until=20s']],
+  [{ settings: { 'zxid.2': '2.1', 'epoch.2': '3', 'round.2': '1' } }, ['zxid.2=2.1', 'epoch.2=3']],
+  [{ settings: { 'start.5': '4s' }, interventions: ['6s kill 3'] }, ['6s kill 3']],
+])('a value that was typed back is no change: %j', (change, listed) => {
+  const request = { ...story, ...change };
+  const { idleSettings, asks } = runStory(request).summary;
+  expect(changesIn(request, english, idleSettings)).toEqual(listed);
+  expect(asks !== null).toBe(listed.length === 0);
+});
+
+it.each([
   [{ settings: { 'start.4': 'abc' } }, /^Start time of server 4: "abc" is not a time/],
   [{ settings: { bug: '1' } }, /^unknown setting "bug"/],
   [{ interventions: ['9s banana 3'] }, /^"9s banana 3": unknown verb/],

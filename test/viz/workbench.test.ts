@@ -53,11 +53,16 @@ it.each(rungNames)('each random example about the %s is possible, and lights tha
 it('edits of the rows are settings', () => {
   const { members } = replayOfStory(ELECTION_STORY).summary;
   expect(withField({ 'zxid.1': '3' }, 1, 'zxid', ' ')).toEqual({});
-  expect(withTimeToElect(withField({}, 4, 'start', '2m'), 5_000_000)).toHaveProperty('until', '123s');
-  expect(withTimeToElect(withField({}, 4, 'start', '20.5'), 5_000_000)).toEqual({
+  expect(withTimeToElect(withField({}, 4, 'start', '2m'), {}, 5_000_000)).toHaveProperty('until', '123s');
+  expect(withTimeToElect(withField({}, 4, 'start', '20.5'), {}, 5_000_000)).toEqual({
     'start.4': '20.5s',
     until: '24s',
   });
+  const late = { 'start.4': '2m', until: '123s' };
+  expect(withTimeToElect(withField(late, 4, 'start', ''), late, 5_000_000)).toEqual({});
+  expect(withTimeToElect(withField(late, 4, 'start', '9'), late, 5_000_000)).toHaveProperty('until', '12s');
+  const typed = { ...late, until: '200s' };
+  expect(withTimeToElect(withField(typed, 4, 'start', ''), typed, 5_000_000)).toEqual({ until: '200s' });
   expect(withNewServer({}, members, 'observer')).toEqual({ 'role.6': 'observer', 'start.6': '0s' });
   expect(withoutServer({ 'zxid.2': '3', 'zxid.12': '1' }, 2, true)).toEqual({
     'zxid.12': '1',

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { Lab } from '../state/lab.ts';
 import type { RunRequest } from '../trace/protocol.ts';
+import { withoutSettings } from '../trace/withoutSettings.ts';
 import type { Words } from '../words/words.ts';
 
 /** More would push the picture out of view; the menu of faults and the form list all of them. */
@@ -10,9 +11,9 @@ const SHOWN_MAX = 3;
 export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const own = lab.words.value;
   const request = lab.request.value;
-  const all = changesIn(request, own);
-  const more = Math.max(0, all.length - SHOWN_MAX);
   const summary = lab.replay.value?.summary;
+  const all = changesIn(request, own, summary?.idleSettings);
+  const more = Math.max(0, all.length - SHOWN_MAX);
   // The workbench edits elections.
   const isElection =
     summary?.show.headline === 'leader' && summary.capsule === null && summary.cast.clients.length === 0;
@@ -39,7 +40,12 @@ export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
 }
 
 /** @returns One text for each difference from the story as written. */
-export function changesIn({ seed, settings, interventions }: RunRequest, own: Words): readonly string[] {
+export function changesIn(
+  request: RunRequest,
+  own: Words,
+  idleSettings: readonly string[] = [],
+): readonly string[] {
+  const { seed, settings, interventions } = withoutSettings(request, idleSettings);
   const changed = Object.entries(settings).map(([key, value]) => {
     const [, server] = /^start\.(\d+)$/.exec(key) ?? [];
     if (key === 'variants' && value === '') return own.rooms.branches.withoutBugs;

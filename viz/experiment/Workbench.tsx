@@ -63,7 +63,10 @@ function Form({ lab, summary }: Props): JSX.Element {
   const request = lab.request.value;
   const { settings } = lab.refusal.value?.request ?? request;
   const edit = (next: Settings, field?: string): void =>
-    lab.act.vary({ seed: request.seed, settings: withTimeToElect(next, summary.endedAtUs) }, field);
+    lab.act.vary(
+      { seed: request.seed, settings: withTimeToElect(next, settings, summary.authored.untilUs) },
+      field,
+    );
   const wrong = useMistake(lab, lab.refusal.value?.mistake ?? null);
   const impossible = impossibleIn(summary.members);
   const editing = { lab, summary, settings, edit };

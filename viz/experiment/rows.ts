@@ -67,16 +67,31 @@ export function withNewServer(
 
 const AFTER_LAST_START_S = 3;
 
-/** @param untilUs - The end of the story. @returns The settings with an end that leaves time after the last start. */
-export function withTimeToElect(settings: Settings, untilUs: number): Settings {
-  const starts = Object.entries(settings).flatMap(([key, value]) => {
-    const us = key.startsWith('start.') ? readTime(value) : null;
-    return typeof us === 'number' ? us / SECOND_US : [];
-  });
-  const lastS = Math.max(0, ...starts);
-  return (lastS + 1) * SECOND_US > untilUs
-    ? { ...settings, until: `${Math.ceil(lastS) + AFTER_LAST_START_S}s` }
-    : settings;
+const lastStartS = (settings: Settings): number =>
+  Math.max(
+    0,
+    ...Object.entries(settings).flatMap(([key, value]) => {
+      const us = key.startsWith('start.') ? readTime(value) : null;
+      return typeof us === 'number' ? us / SECOND_US : [];
+    }),
+  );
+
+const endAfterStarts = (settings: Settings): string =>
+  `${Math.ceil(lastStartS(settings)) + AFTER_LAST_START_S}s`;
+
+/**
+ * @param before - The settings before the edit. An end that has followed from their starts goes with them.
+ * @param untilUs - The end of the story as it was written.
+ * @returns The settings with an end that leaves time after the last start.
+ */
+export function withTimeToElect(edited: Settings, before: Settings, untilUs: number): Settings {
+  const { until, ...others } = edited;
+  if (until !== undefined && until !== before['until']) return edited;
+  const hasFollowed = lastStartS(before) > 0 && until === endAfterStarts(before);
+  const endUs = until === undefined || hasFollowed ? untilUs : readTime(until);
+  if (typeof endUs === 'number' && (lastStartS(edited) + 1) * SECOND_US > endUs)
+    return { ...edited, until: endAfterStarts(edited) };
+  return hasFollowed ? others : edited;
 }
 
 /** @returns The settings that no row shows, one `key=value` a line. */

@@ -54,6 +54,7 @@ export const treeHashesOf = ({ world }: ZabRun, { servers }: Cast): readonly (st
 export const authoredIn = ({ run }: ResolvedScenario): RunSummary['authored'] => ({
   seed: run.seed,
   servers: run.ensemble.servers.map(({ id }) => id),
+  untilUs: run.untilUs,
 });
 
 /** @param started - The releases with which servers have started. */

@@ -133,7 +133,8 @@ function sentenceOf({ atUs, only, isInBoth }: Divergence, { speech }: Lab) {
 
 const START_US = 1_000;
 
-const changesOf = ({ request, words }: Lab): readonly string[] => changesIn(request.value, words.value);
+const changesOf = ({ request, words, replay }: Lab): readonly string[] =>
+  changesIn(request.value, words.value, replay.value?.summary.idleSettings);
 
 function nameOf(beside: Beside, { words, plan }: Lab): string {
   const own = words.value.rooms.compare;

@@ -85,6 +85,8 @@ describe.each(oneIn(3, runs, 1))('the diagram of %s', (_name, played) => {
         ];
         expect(points.every(({ x, y }) => Number.isFinite(x) && Number.isFinite(y))).toBe(true);
         expect(ticks.every(({ at }) => Number.isFinite(at))).toBe(true);
+        // A time is centred below its event, and must not reach over the edge.
+        expect(ticks.filter(({ at }) => !isVertical && outlook.width - at < 30)).toEqual([]);
         const wrong = arrows.filter(
           ({ start, tip, from, to, reach }) =>
             along(start) > along(tip) ||

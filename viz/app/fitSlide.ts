@@ -6,6 +6,20 @@ import { isProjector } from '../state/layout.ts';
 /** In percent. Below the least, the column scrolls after all. */
 const ZOOM = { least: 65, step: 5 } as const;
 
+/** A list may scroll, but must have room for all its current items. */
+const excessOfList = (list: Element): number =>
+  [...list.querySelectorAll('[aria-current]')].reduce(
+    (sum, item) => sum + item.clientHeight,
+    -list.clientHeight,
+  );
+
+const excessIn = (column: HTMLElement): number =>
+  Math.max(
+    column.scrollHeight - column.clientHeight,
+    column.scrollWidth - column.clientWidth,
+    ...[...column.querySelectorAll('ol')].map(excessOfList),
+  );
+
 export function fitSlide({ screen, shown, staging, speech }: Lab): void {
   let [zoom, frame] = [100, 0];
   const shrink = (): void => {
@@ -13,11 +27,7 @@ export function fitSlide({ screen, shown, staging, speech }: Lab): void {
     if (column === null) return;
     for (; ; zoom -= ZOOM.step) {
       column.style.setProperty('--fit', `${zoom}%`);
-      const excess = Math.max(
-        column.scrollHeight - column.clientHeight,
-        column.scrollWidth - column.clientWidth,
-      );
-      if (excess <= 1 || zoom <= ZOOM.least) return;
+      if (excessIn(column) <= 1 || zoom <= ZOOM.least) return;
     }
   };
   const shrinkSoon = (): void => {

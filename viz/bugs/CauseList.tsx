@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { moment } from '../../scenarios/text/format.ts';
 import type { OfLab } from '../state/lab.ts';
 import { endOfMotion, SIGNS } from '../state/motionsShown.ts';
-import { scrollWithin } from '../tables/why/MomentList.tsx';
+import { scrollToCurrent } from '../tables/why/MomentList.tsx';
 
 export function CauseList({ lab }: OfLab): JSX.Element | null {
   const { museum: own, captions } = lab.words.value.rooms;
@@ -14,8 +14,7 @@ export function CauseList({ lab }: OfLab): JSX.Element | null {
   const reached = ends.findLast((end) => end <= (lab.motion.value?.to ?? lab.shown.value?.i ?? 0));
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
-    const current = list.current?.querySelector<HTMLElement>('[aria-current]');
-    if (list.current && current) scrollWithin(list.current, current);
+    if (list.current !== null) scrollToCurrent(list.current);
   }, [reached]);
   if (causes === null) return hasBreach ? <p aria-busy="true">{lab.words.value.computing}</p> : null;
   return (

@@ -36,10 +36,13 @@ const asked = (count: number): readonly Screen[] => [
   { name: `its answer, ${count} servers`, reach: clicking('.lesson .choices button') },
 ];
 
+const lastCause = (page: Page | Frame): Promise<void> =>
+  page.locator('.causeList button').last().press('Enter');
+
 async function findFailure(page: Page | Frame): Promise<void> {
   await page.locator('.fuzzer .actions button').first().click();
   await page.locator('.causeList').waitFor({ timeout: 120_000 });
-  await page.locator('.causeList button').last().press('Enter');
+  await lastCause(page);
 }
 
 async function write(page: Page): Promise<void> {
@@ -87,6 +90,7 @@ export const visits: Readonly<Record<string, readonly (readonly Screen[])[]>> = 
   'the tabs': tabs.map((tab) => [linked(`story=split-brain&at=900&sel=s5&tables=1&tab=${tab}`)]),
   'a failure': ['', '&preset=present', '&tables=1'].map((more) => [
     { ...linked(`story=zookeeper-3911${more}`), reach: waitingFor('.causeList') },
+    { name: `the last cause of zookeeper-3911${more}`, reach: lastCause },
   ]),
   'the class': sections.map(({ name }) => inClass(name)),
   'the lessons': lessons.en.map(stopsOf),

@@ -89,6 +89,8 @@ const TIMES_BESIDE = 62;
 const EDGE = 14;
 const TICKS_APART = 96;
 const TICKS_APART_DOWN = 40;
+/** Half the width of a time such as `123.4567 s`, which stands centred below its event. */
+const TICK_REACH = 36;
 /** How far a message came that was lost on the way, or at the door; and one that never arrives, with its length in time. */
 const LOST_AT_THE_DOOR = 0.84;
 const LOST_ON_THE_WAY = 0.6;
@@ -128,6 +130,7 @@ export function spaceTimeScene(replay: Replay, outlook: ViewOptions, cones: Cone
   const plot = isVertical
     ? { x: 0, y: from, width, height: height - from }
     : { x: from, y: 0, width: width - from, height: height - TIMES_BELOW };
+  const ticks = ticksFor(columns, processEvents, page, axis, isVertical ? TICKS_APART_DOWN : TICKS_APART);
   const acrosses = [...lanes.values()].map((lane) => lane.at);
   return {
     page,
@@ -140,7 +143,7 @@ export function spaceTimeScene(replay: Replay, outlook: ViewOptions, cones: Cone
     arrows,
     processEvents: eventMarks(frame),
     labels: labelsFor(arrows, plot, acrosses, isVertical),
-    ticks: ticksFor(columns, processEvents, page, axis, isVertical ? TICKS_APART_DOWN : TICKS_APART),
+    ticks: isVertical ? ticks : ticks.filter(({ at }) => at + TICK_REACH <= width),
     folded: quiet === 'shown' ? 0 : foldedOn(replay, rowsOf(processEvents, page)),
     missing: missingOn(replay, rowsOf(processEvents, page)),
     axis,

@@ -44,10 +44,9 @@ export function MomentList({ lab, lines, i, label }: MomentListProps): JSX.Eleme
   const current = lines.findLastIndex(({ row }) => row <= i);
   const { first, end } = shownMoments(lines.length, current);
   useLayoutEffect(() => {
-    const marked = list.current?.querySelector<HTMLElement>('[aria-current]') ?? null;
     if (list.current === null) return;
-    if (marked === null) list.current.scrollTop = 0;
-    else scrollWithin(list.current, marked);
+    if (current < 0) list.current.scrollTop = 0;
+    else scrollToCurrent(list.current);
   }, [current, lines]);
   const own = lab.words.value.rooms.why;
   const leadingTo = (line: Line | undefined, key: string, text: string): JSX.Element | undefined =>
@@ -71,18 +70,18 @@ export function MomentList({ lab, lines, i, label }: MomentListProps): JSX.Eleme
   );
 }
 
-/** `scrollIntoView` would move the page as well. */
-export function scrollWithin(list: HTMLElement, { offsetTop, offsetHeight }: HTMLElement): void {
-  const isSeen =
-    offsetTop >= list.scrollTop && offsetTop + offsetHeight <= list.scrollTop + list.clientHeight;
-  if (!isSeen) list.scrollTop = offsetTop - Math.max(0, list.clientHeight - offsetHeight) / 2;
+/** Shows the current items of a list; one step can have several. `scrollIntoView` would move the page as well. */
+export function scrollToCurrent(list: HTMLElement): void {
+  const current = [...list.querySelectorAll<HTMLElement>('[aria-current]')];
+  const [first, last] = [current[0], current.at(-1)];
+  if (first === undefined || last === undefined) return;
+  const [top, bottom] = [first.offsetTop, last.offsetTop + last.offsetHeight];
+  const isSeen = top >= list.scrollTop && bottom <= list.scrollTop + list.clientHeight;
+  if (!isSeen) list.scrollTop = top - Math.max(0, list.clientHeight - (bottom - top)) / 2;
   if (followed.has(list)) return;
   followed.add(list);
   // What appears beside the list takes room from it, such as the answer in class.
-  new ResizeObserver(() => {
-    const current = list.querySelector<HTMLElement>('[aria-current]');
-    if (current !== null) scrollWithin(list, current);
-  }).observe(list);
+  new ResizeObserver(() => scrollToCurrent(list)).observe(list);
 }
 
 const followed = new WeakSet<HTMLElement>();

@@ -16,9 +16,11 @@ interface Scripted {
   evaluate(script: string): Promise<unknown>;
 }
 
-/** @returns Each fault in one line. */
-export const hiddenOn = async (page: Scripted, reading: Reading = 'page'): Promise<readonly string[]> =>
-  (await page.evaluate(`{ ${IN_PAGE.join('\n')}\n settled().then(() => faults('${reading}')) }`)) as string[];
+/** @param reading - By default, that of the screen. @returns Each fault in one line. */
+export const hiddenOn = async (page: Scripted, reading?: Reading): Promise<readonly string[]> =>
+  (await page.evaluate(
+    `{ ${IN_PAGE.join('\n')}\n settled().then(() => faults(${JSON.stringify(reading)})) }`,
+  )) as string[];
 
 /** A control, or one line of a text. */
 interface Part {
@@ -186,7 +188,12 @@ function coveredBars(controls: readonly Part[]): readonly string[] {
   return found;
 }
 
-function faults(reading: Reading): readonly string[] {
+/** Only a settled page can be asked: directly after a resize, it still has the layout of the window before. */
+function readingOfScreen(): Reading {
+  return document.querySelector('.lab:not(.narrow)[data-screen="present"]') === null ? 'page' : 'slide';
+}
+
+function faults(reading = readingOfScreen()): readonly string[] {
   const root = document.querySelector(':popover-open') ?? document.body;
   const controls = controlsIn(root);
   const hasTabs = document.querySelector('[role="tablist"]') !== null;
@@ -219,5 +226,6 @@ const IN_PAGE = [
   faultOf,
   faultAfterScrolling,
   coveredBars,
+  readingOfScreen,
   faults,
 ];

@@ -1,4 +1,5 @@
 /** On each screen, in each window and language, no control is covered and no text is cut off. `hidden.ts` has the rules. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Frame, Page } from 'playwright-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { articleFile } from '../../../scenarios/story/link/pageFile.ts';
@@ -25,25 +26,20 @@ const WINDOWS = oneIn(3, [
 
 const options = { isMotionReduced: true };
 
-/** A screen is loaded once, and its window then changes. */
+/** A screen is loaded once, and its window then changes. That costs most of the time, so the window that it has comes first. */
 async function inEachWindow(
   page: Page,
   screen: string,
   faultsNow: () => Promise<readonly string[]>,
 ): Promise<readonly string[]> {
   const faults: string[] = [];
-  for (const size of WINDOWS) {
+  const isCurrent = (size: object): number => Number(isDeepStrictEqual(size, page.viewportSize()));
+  for (const size of WINDOWS.toSorted((a, b) => isCurrent(b) - isCurrent(a))) {
     await page.setViewportSize(size);
     for (const fault of await faultsNow()) faults.push(`${screen}, ${size.width} × ${size.height}: ${fault}`);
   }
   return faults;
 }
-
-const hiddenInPlayer = async (page: Page): Promise<readonly string[]> =>
-  hiddenOn(
-    page,
-    (await page.locator('.lab:not(.narrow)[data-screen="present"]').isVisible()) ? 'slide' : 'page',
-  );
 
 async function hiddenInFigure(figure: Frame): Promise<readonly string[]> {
   const holder = await figure.frameElement();
@@ -67,7 +63,7 @@ describe.each(languages)('in %s', (language) => {
           if (hash !== undefined) await follow(page, `#${hash}&lang=${language}`);
           await reach?.(page);
           await shown(page);
-          faults.push(...(await inEachWindow(page, name, () => hiddenInPlayer(page))));
+          faults.push(...(await inEachWindow(page, name, () => hiddenOn(page))));
           if (await page.locator(':popover-open').isVisible()) await page.keyboard.press('Escape');
         }
       },

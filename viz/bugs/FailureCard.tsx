@@ -1,6 +1,7 @@
 /** A failure: a short title, the bug, its causes, and the details for those who ask. */
 import type { JSX } from 'preact';
 import { bugText, wordsIn } from '../../search/damage/damageView.ts';
+import type { Fix } from '../../search/damage/fix.ts';
 import { mistakeOf } from '../../scenarios/text/bugs.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { Toggle } from '../parts/Toggle.tsx';
@@ -159,11 +160,13 @@ function Details({ lab, summary }: Props): JSX.Element | null {
   );
 }
 
-/** The museum knows the bug of each of its stories; for any other the worker has looked for one. */
-const fixOf = ({ request: { value }, explained }: Lab) =>
-  (Object.keys(value.settings).length === 0 ? exhibitOf(value) : undefined)?.fix ??
-  explained.value?.fix ??
-  null;
+/** The museum knows the bug of each of its stories; for any other, and for the release of an older link, the worker has looked for one. */
+function fixOf({ request: { value }, explained }: Lab): Fix | null {
+  const known = Object.keys(value.settings).length === 0 ? exhibitOf(value)?.fix : undefined;
+  const found = explained.value?.fix ?? null;
+  if (known === undefined) return found;
+  return { ...known, bug: { ...known.bug, release: found?.bug.release ?? known.bug.release } };
+}
 
 function FixButton({ lab }: OfLab): JSX.Element | null {
   const [fix, { settings }] = [fixOf(lab), lab.request.value];

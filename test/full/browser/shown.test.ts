@@ -89,6 +89,13 @@ it('with the tables open, the caption names each harm', async () => {
   });
 });
 
+it.each(['', `&${TODAY}`])('the card of a bug names the release that runs: %s', async (release) => {
+  await opener.onPage(`#story=zookeeper-3911${release}`, async (page) => {
+    const simulated = /ZooKeeper [\d.]+/.exec(await page.locator('.simulated').innerText())?.[0];
+    expect(await page.locator('.cause > .bug').innerText()).toContain(`the model of ${given(simulated)};`);
+  });
+});
+
 it('a run that passes is saved as a story that passes, with its digest', async () => {
   await opener.onPage(`#story=fresh-five&do=8s+kill+3&format=3&${TODAY}`, async (page) => {
     await openMenu(page);

@@ -136,9 +136,10 @@ describe('an action', () => {
   });
 });
 
-it('another rule takes the failure of the last rule out of the figure', async () => {
+/** A figure that searches, with the failure that it has found. */
+async function figureWithFailure(): Promise<Tab> {
   const tab = await Tab.open(`${OPENING}&preset=embed&layers=search,votes`);
-  const { act, isFailure, isFigure, replay } = tab.lab;
+  const { act, isFailure } = tab.lab;
   const story =
     'zablab: 3\nname: found\nensemble: { servers: 2, variants: [half-is-a-quorum] }\nsteps: [{ at: 0s, start: all }]';
   const opening = act.query('opened', { files: [new File([story], 'found.yaml')] });
@@ -148,6 +149,21 @@ it('another rule takes the failure of the last rule out of the figure', async ()
   act.ask({ ...plain, source: reply.answer.source });
   await tab.settle();
   expect(isFailure.value).toBe(true);
+  return tab;
+}
+
+it('a file leaves the figure, also if it has the story that the figure shows', async () => {
+  const tab = await figureWithFailure();
+  const { act, isFigure, request } = tab.lab;
+  expect(isFigure.value).toBe(true);
+  act.ask({ ...request.value, isOpened: true });
+  await tab.settle();
+  expect(isFigure.value).toBe(false);
+});
+
+it('another rule takes the failure of the last rule out of the figure', async () => {
+  const tab = await figureWithFailure();
+  const { isFailure, isFigure, replay } = tab.lab;
   changeRule(tab.lab, 'no-trunc');
   await tab.settle();
   expect([isFailure.value, isFigure.value, replay.value?.summary.variants]).toEqual([

@@ -53,6 +53,15 @@ it('finds the failure of another bug, and the commands take its link', async () 
   expect((await zablab(['run', address.slice(0, -20)])).code).toBe(2);
 });
 
+it('the counts beside a found failure include its run', async () => {
+  const searchIn = (runs: number) => search({ bug: 'no-trunc', seed: '1', runs }, () => {});
+  const { found, runs, failed } = await searchIn(100);
+  expect(failed).toBeGreaterThan(0);
+  // The same seed draws the same runs, so the last one that is counted must be the one that has failed.
+  expect((await searchIn(runs)).found).toEqual(given(found));
+  expect(await searchIn(runs - 1)).toMatchObject({ runs: runs - 1, found: null });
+});
+
 it('with no rule broken, all runs have faults and hold', async () => {
   const state = await search({ bug: '', seed: '1', runs: 20 }, () => {});
   expect(state).toMatchObject({ runs: 20, failed: 0, found: null });

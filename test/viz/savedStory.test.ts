@@ -86,6 +86,13 @@ it.each(oneIn(40, bugStories).map(({ name }) => given(name)))('%s with its fix',
   expectSavedAsShown({ ...ofStory(name), settings });
 });
 
+it.each(oneIn(9, ['same-myid', 'zookeeper-1136', 'zookeeper-1144', 'zookeeper-4728', 'scale-down-and-up']))(
+  '%s, which expects to stay without a leader, still does with another seed',
+  (name) => {
+    expect(expectSavedAsShown({ ...ofStory(name), seed: '7' })).toMatch(/(leader|established): none/);
+  },
+);
+
 describe('a story in which the reader has killed the leader', () => {
   const request = { ...ofStory('fresh-five'), interventions: ['8s kill 3'] };
 

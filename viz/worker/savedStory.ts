@@ -1,5 +1,6 @@
 /** A run as a story file. `zablab run` gives that file the digest of the run, and holds nothing against it that the page does not show. */
-import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
+import { type Account, badIn, verdictOf } from '../../scenarios/run/account/account.ts';
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { AS_WRITTEN, beginRun, resultOf } from '../../scenarios/run/run.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
@@ -47,7 +48,7 @@ export function storyToSave(request: RunRequest, shown: RunEnd): Scenario {
   const bare = judged === 'none' || isCut ? withoutExpectations(whole) : whole;
   const ended = isCut ? endedAt(bare, shown.endedAtUs) : bare;
   const account = judged === 'all' || isTooLong(shown) ? null : played(ended).account;
-  return withDigestOf(run, account === null ? ended : withoutIdleClaims(ended, account));
+  return withDigestOf(run, account === null ? ended : withoutIdleClaims(ended, account, run));
 }
 
 /** The title, the question and the answer are about the story as it was written, too. */
@@ -64,8 +65,12 @@ const endedAt = (story: Scenario, us: number): Scenario => ({
   until: duration(Math.max(1, us)),
 });
 
-/** After a change, a step may have no effect, a violation may be gone, and no server may serve. The story then says that this is meant. */
-function withoutIdleClaims(story: Scenario, account: Account): Scenario {
+/**
+ * After a change, a step may have no effect, a violation may be gone, and no server may serve. The story then says that this is meant.
+ *
+ * @param shown - The story of the page's run, with all its claims.
+ */
+function withoutIdleClaims(story: Scenario, account: Account, shown: Scenario): Scenario {
   const idle = account.filter(isIdleStep).map(({ name }) => name);
   const numbers = numbersOf(story.steps);
   const isIdle = (step: AuthoredStep, index: number): boolean =>
@@ -77,9 +82,14 @@ function withoutIdleClaims(story: Scenario, account: Account): Scenario {
     breaks: breaks.length === 0 ? undefined : breaks,
   });
   // An expected violation has excused more than itself.
-  if (gone.length > 0) return withoutIdleClaims(meant, played(meant).account ?? []);
-  return account.some(isWithoutService) ? expectingNoService(meant) : meant;
+  if (gone.length > 0) return withoutIdleClaims(meant, played(meant).account ?? [], shown);
+  // The page holds no lack of a leader against a story that expects it, or that expects a violation.
+  const isExcused =
+    isLeaderless(account) && (breaks.length > 0 || !isLeaderless(played(shown).account ?? []));
+  return isExcused || account.some(isWithoutService) ? expectingNoService(meant) : meant;
 }
+
+const isLeaderless = (account: Account): boolean => badIn(account).some(({ name }) => name === LEADERLESS);
 
 /** A leader may have been elected, and yet never serve. */
 function expectingNoService(story: Scenario): Scenario {

@@ -166,7 +166,9 @@ function noteCut(ghost: Ghost, server: number, { kind, zxid }: Cut, states: Proc
   const { checked, acked, ackedRow } = diskOf(ghost, server);
   const log = asServer(states.stateOf(server))?.log;
   const { snapshot, last } = snapshotOf(server, states);
-  const logged = Math.max(log?.last()?.record.zxid ?? 0, last?.zxid ?? 0);
+  const end = log?.last()?.record.zxid ?? 0;
+  // The log may still end with a proposal that the snapshot of a later leader has replaced.
+  const logged = end > snapshot ? end : (last?.zxid ?? 0);
   const left = kind === 'truncated' ? logged : (treeOf(server, states)?.history.last()?.zxid ?? 0);
   setFor(ghost.disks, server, {
     checked: Math.min(checked, log?.length ?? checked),

@@ -274,6 +274,17 @@ function passedOver(sought: Sought, server: ProcessId, row: number): Argument {
   const name = hasIt && sync.data.peerZxid < record.zxid ? 'synchronisation' : 'history';
   if (receipt)
     return broken(name, [server], fact, stated('received', { server, record, row: receipt }, receipt));
+  const snapshot = past.rows.slice(sync.i, origin.row.i + 1).findLast(({ node, kind, data }) => {
+    const message = data as ZabMessage;
+    return (
+      node === server && kind === 'deliver' && message.type === 'snap' && recordAt(message.tree, record.zxid)
+    );
+  });
+  if (snapshot)
+    return broken(name, [server], fact, stated('snapshotHad', { server, record, row: snapshot }, snapshot));
+  const commit = past.last('committed', sync.node, sync.i, ({ data }) => data.zxid === record.zxid);
+  const isOnItsWay =
+    !hasIt && commit !== undefined && commit.i > (past.last('stateChanged', sync.node, sync.i)?.i ?? 0);
   const got =
     hasIt &&
     !inLog(leader, record) &&
@@ -290,7 +301,9 @@ function passedOver(sought: Sought, server: ProcessId, row: number): Argument {
     fact,
     stated('notSent', { sync, record }, sync),
     ofLog,
-    !hasIt && inLog(leader, record) && stated('stillInLog', { server: sync.node, record }),
+    isOnItsWay
+      ? stated('notYetApplied', { server: sync.node, record, row: commit }, commit)
+      : !hasIt && inLog(leader, record) && stated('stillInLog', { server: sync.node, record }),
   );
 }
 

@@ -100,7 +100,19 @@ function ofSeries(scene: Scene, root: Series, all: readonly Series[]): Argument 
     packet?.statement,
     ...moves,
     ...later,
+    ...[root, ...others].flatMap((series) => withheldVote(scene, series)).slice(0, 1),
   );
+}
+
+/** @returns The last vote that the sender of ignored messages has declined, if it has no candidate. */
+function withheldVote({ past, lines }: Scene, series: Series): readonly Statement[] {
+  const { kind, row } = series.at(-1) ?? series[0];
+  if (kind !== 'ignoredVote') return [];
+  const { from: server } = row.data as { readonly from: ProcessId };
+  const compared = past.last('voteCompared', server, row.i, ({ data }) => data.from !== server);
+  const line = compared && lines.get(compared.i);
+  const isWithheld = standingVote(past, server, row.i)?.vote === null;
+  return line && isWithheld ? [stated('withheldVote', { line }, compared)] : [];
 }
 
 /** @returns Those for which a server has waited in vain; itself, if it has chosen a leader that it cannot reach. */

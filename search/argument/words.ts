@@ -304,6 +304,10 @@ export const english = {
     `${p.server} had received ${id(p.record)} from ${p.row.peer} at ${at(p.row)}.`,
   notSent: ({ sync, record }: Synced) =>
     `Leader ${sync.node} sent ${packet(sync)} at ${at(sync)} for the reported zxid ${zxidAsPair(sync.data.peerZxid)}, and no proposal of ${id(record)} followed.`,
+  snapshotHad: (p: About & { row: At }) =>
+    `The snapshot that ${p.server} received at ${at(p.row)} had ${id(p.record)}.`,
+  notYetApplied: (p: About & { row: At }) =>
+    `${p.server} had committed ${id(p.record)} at ${at(p.row)}, and had not yet applied it when it chose what to send.`,
   notInLog: (p: About & From) => `${p.server} ${gotText(p)}, but its log lacked it.`,
   stillInLog: (p: About) => `The log of ${p.server} had ${id(p.record)}, but ${p.server} did not apply it.`,
   stillLogged: (p: About) => `${id(p.record)} stayed in the log of ${p.server}.`,
@@ -336,6 +340,8 @@ export const english = {
   further: (p: { fact: Required<LocalText> }) => `A further setback: ${p.fact.en}.`,
   leftUnanswered: (p: Of & { sender: number; row: At }) =>
     `${p.server} last received a vote from ${p.sender} at ${at(p.row)}, and has not answered it.`,
+  withheldVote: ({ line }: { line: Line }) =>
+    `${line.node} votes for no server. At ${moment(line.atUs)}, ${tell(line, 'en')}.`,
   lastOfAll: ({ line }: { line: Line }) =>
     `at ${moment(line.atUs)}, ${tell(line, 'en')}. After that, ${line.node} takes no step towards a leader`,
   votedForOutsider: (p: Of & { leader: number; other: number; row: At }) =>

@@ -70,7 +70,7 @@ export const timeoutsKept = {
   harm: 'stuck',
   damage: (p) =>
     ({
-      needless: 'Server {server} gives up a server that answers',
+      needless: 'Server {server} gives up a server that no fault hinders',
       secondAttempt:
         'Server {server} gives up a new leadership after {waitedMs} ms, although no fault has hit the election',
       early: 'A timeout of server {server} ends after {waitedMs} ms, but must last {limitMs} ms',

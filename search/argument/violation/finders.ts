@@ -12,14 +12,16 @@ import {
   pendingVoters,
   promise,
   reason,
+  role,
   sender,
   tally,
   timerBehind,
   toObserver,
+  unansweredPackets,
   lastValue,
   voters,
 } from './ofDecisions.ts';
-import { stalledProposal, unactivated } from './ofStalls.ts';
+import { misnamedAck, stalledProposal, unactivated } from './ofStalls.ts';
 import {
   acks,
   lastStart,
@@ -107,9 +109,11 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
     [reason, input],
   ],
   [
-    ['drops', 'givesUp', 'excuse', 'timeouts are kept: needless', 'timeouts are kept: early'],
+    ['drops', 'givesUp', 'excuse', 'timeouts are kept: early'],
     [reason, heard, input],
   ],
+  [['timeouts are kept: needless'], [reason, misnamedAck, unansweredPackets, heard, input]],
+  [['answer'], [input, role]],
   [['stepDown', 'keepsSlow'], [heard]],
   [['timeouts are kept: late'], [reason, heard]],
   [['timeouts are kept: slow'], [timerBehind, tally]],
@@ -117,8 +121,8 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   [['a leader is established'], [lastEnds, lastExchange]],
   [['unrefused'], [pendingVoters, input]],
   [['a change ends'], [stalledProposal, configuration, lastExchange]],
-  [['a request is answered'], [unanswered]],
-  [['a request is answered: uncommitted'], [acks, unacknowledged]],
+  [['a request is answered'], [misnamedAck, unanswered]],
+  [['a request is answered: uncommitted'], [misnamedAck, acks, unacknowledged]],
   [['a write reaches every server'], [way('applied', 'zxid'), lastEnds]],
   [['equal trees'], [differentZnode]],
   [

@@ -145,18 +145,31 @@ export const session: Finder = (scene) => {
   const ping = rows.findLast(
     ({ kind, node, peer }) => kind === 'deliver' && servers.includes(node) && peer === connected?.node,
   );
-  if (ping === undefined) return [];
+  const expiry = past.last('sessionExpired', server, lastRowOf(scene), ({ data }) => data.session === id);
+  const isProposed = past.all('proposed').some(
+    ({
+      i,
+      data: {
+        record: { txn },
+      },
+    }) =>
+      i > (expiry?.i ?? 0) &&
+      txn.session === id &&
+      txn.type === 'service' &&
+      txn.body.type === 'closeSession',
+  );
+  const ofEnd = breach.length > 0 ? [] : [clue('expiry', { leader: server, row: expiry, isProposed })];
+  if (ping === undefined) return ofEnd;
   const report = rows.findLast((row) => {
     const message = row.kind === 'deliver' && row.node === server ? messageIn(row) : null;
     return message?.type === 'ping' && message.touched?.some(([touched]) => touched === id) === true;
   });
   const isWithheld = breach.length > 0 && report === undefined;
-  const expiry = past.last('sessionExpired', server, lastRowOf(scene), ({ data }) => data.session === id);
   return [
     clue('pinged', { row: ping }, ping),
     ...(ping.node === server
       ? []
       : [{ ...clue('reported', { leader: server, row: report }), ...(isWithheld && { blames: ping.node }) }]),
-    ...(breach.length > 0 ? [] : [clue('expiry', { leader: server, row: expiry })]),
+    ...ofEnd,
   ];
 };

@@ -190,6 +190,31 @@ export const heard: Finder = (scene) => {
   return from.length === 0 ? [] : [clue('heard', { server, from })];
 };
 
+/** Of a server that gives up another: the packets that the other has received from it, and has sent nothing after. */
+export const unansweredPackets: Finder = (scene) => {
+  const { rows, server, servers, past } = scene;
+  const since =
+    past.last('stateChanged', server, lastRowOf(scene), ({ data }) => data.to !== 'LOOKING')?.i ?? 0;
+  const endUs = scene.breach.at(-1)?.t ?? 0;
+  return servers.flatMap((peer) => {
+    const lastSent = rows.findLast(
+      (row) => row.kind === 'send' && row.node === peer && row.peer === server && isPacket(messageIn(row)),
+    );
+    const from = Math.max(since, lastSent?.i ?? 0);
+    const got = packetsTo(scene, peer).filter((row) => row.peer === server && row.i > from && row.t < endUs);
+    const [first] = got;
+    if (first === undefined || got.length < 2) return [];
+    const params = { row: first, packet: packetText(messageIn(first)), more: got.length - 1 };
+    return { ...clue('silentSince', params, first), blames: peer };
+  });
+};
+
+/** The state in which a server has got a vote. */
+export const role: Finder = (scene) => {
+  const row = scene.past.last('stateChanged', scene.server, lastRowOf(scene));
+  return row ? [clue('role', { row }, row)] : [];
+};
+
 /** Where the exchange between a leader and a learner has stopped. */
 export const lastExchange: Finder = (scene) => {
   const last = scene.rows.findLast(

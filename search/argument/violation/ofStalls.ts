@@ -2,10 +2,22 @@
 import { isReconfig } from '../terms.ts';
 import { failedWrite } from './ofDecisions.ts';
 import { acksOf, unacknowledgedBy } from './ofTransactions.ts';
+import { messageIn } from './packets.ts';
 import { clue, type Finder, frameOf, lastRowOf } from './scene.ts';
 
 /** A proposal that is younger may only be under way. */
 const STALLED_US = 1_000_000;
+
+/** An ACK whose packet names another transaction than the one that its sender has just acknowledged. */
+export const misnamedAck: Finder = ({ past, rows }) => {
+  for (const row of past.all('ackSent')) {
+    const next = rows[row.i + 1];
+    const sent = next?.kind === 'send' && next.event === row.event ? messageIn(next) : null;
+    if (sent?.type === 'ack' && sent.zxid !== row.data.zxid)
+      return [{ ...clue('misnamedAck', { row, named: sent.zxid }, row), blames: row.node }];
+  }
+  return [];
+};
 
 /** The oldest proposal that the leader has left uncommitted. All later ones wait for it. */
 export const stalledProposal: Finder = (scene) => {
@@ -28,6 +40,7 @@ export const stalledProposal: Finder = (scene) => {
   const { zxid } = row.data.record;
   return [
     { ...clue('stalled', { row }, row), blames: row.node },
+    ...misnamedAck(scene),
     ...acksOf(scene, row.node, zxid),
     ...failedWrite({ ...scene, server: row.node }),
     ...unacknowledgedBy(scene, row.node, zxid),

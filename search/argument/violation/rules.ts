@@ -10,7 +10,8 @@ export const rulesInEnglish = {
   order: 'A server must prefer the vote with the higher epoch, then the higher zxid, then the higher id',
   answer: 'A server must answer a vote only if its sender lags behind',
   resent: 'A server must send its vote again only if that vote or its round has changed',
-  unanswered: 'A server must answer the vote of a server that lags behind or is not a voter',
+  unanswered:
+    'A server must answer a non-voter, and a looking voter if it has itself decided or is ahead of it',
   unread: 'A server must pass the vote of a voter to its election exactly while it is looking',
   wrongAnswer: 'A server must answer with its own vote, round and state',
   backedOff: 'A server must double its wait for votes, up to maxNotificationInterval',

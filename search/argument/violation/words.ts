@@ -151,6 +151,11 @@ export const english = {
     `${p.row.node} applied the reconfig ${id(p.row.data)} at ${at(p.row)}, and still uses configuration ${zxidAsPair(p.version)}.`,
   pendingVoters: (p: Of & { quorum: QuorumSystem; present: readonly number[] }) =>
     `The new configuration needs ${quorumText(p.quorum)}. Of those, ${p.server} has on its side only ${orNone(p.present)}.`,
+  silentSince: (p: Packet & { more: number }) =>
+    `${p.row.node} received ${p.packet} from ${p.row.peer} at ${at(p.row)}, and ${count(p.more, 'packet')} after it, but has sent ${p.row.peer} nothing since.`,
+  role: ({ row }: { row: Row<'stateChanged'> }) => `${row.node} has been ${row.data.to} since ${at(row)}.`,
+  misnamedAck: (p: { row: Row<'ackSent'>; named: number }) =>
+    `At ${at(p.row)}, ${p.row.node} had ${id(p.row.data)} to acknowledge, but the ACK that it sent named ${zxidAsPair(p.named)}.`,
   inFile: (p: Of & { name: string; value: number }) => `The file ${p.name} of ${p.server} has ${p.value}.`,
   sentToOthers: (p: At & About & { receivers: readonly number[] }) =>
     `Leader ${p.row.node} proposed ${whole(p.record)} at ${at(p.row)}, and has ${p.receivers.length === 0 ? 'sent it to no server' : `sent it to ${names(p.receivers)}, but not to ${p.server}`}.`,
@@ -186,8 +191,8 @@ export const english = {
     p.row === undefined
       ? `No learner has reported the session to ${p.leader} in a PING.`
       : `${p.row.peer} last reported the session to ${p.leader} in a PING at ${at(p.row)}.`,
-  expiry: (p: { leader: number; row: Event | undefined }) =>
+  expiry: (p: { leader: number; row: Event | undefined; isProposed: boolean }) =>
     p.row === undefined
       ? `${p.leader} has not decided to end the session.`
-      : `${p.leader} decided to end the session at ${at(p.row)}.`,
+      : `${p.leader} decided to end the session at ${at(p.row)}, ${p.isProposed ? 'and has proposed' : 'but has not proposed'} its closeSession.`,
 };

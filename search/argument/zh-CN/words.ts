@@ -259,6 +259,9 @@ export const chinese: Translation<typeof english> = {
   received: (p) => `${p.server} 已在 ${at(p.row)} 从 ${p.row.peer} 收到 ${id(p.record)}。`,
   notSent: ({ sync, record }) =>
     `领导者 ${sync.node} 在 ${at(sync)} 针对报告的 zxid ${reported(sync)} 发送了${packet(sync)}，其后没有 ${id(record)} 的提案。`,
+  snapshotHad: (p) => `${p.server} 在 ${at(p.row)} 收到的快照里有 ${id(p.record)}。`,
+  notYetApplied: (p) =>
+    `${p.server} 已在 ${at(p.row)} 提交了 ${id(p.record)}，但在决定发送什么时还没有应用它。`,
   notInLog: (p) => `${p.server} ${gotText(p)}，但它的日志中没有这个事务。`,
   stillInLog: (p) => `${p.server} 的日志中有 ${id(p.record)}，但它没有应用。`,
   stillLogged: (p) => `${id(p.record)} 留在了 ${p.server} 的日志中。`,
@@ -282,6 +285,8 @@ export const chinese: Translation<typeof english> = {
   standstill: (p) => `${names(p.servers)} 从 ${at(p.row)} 起就没有改变过角色`,
   further: (p) => `另一个挫折：${p.fact['zh-CN']}。`,
   leftUnanswered: (p) => `${p.server} 最后一次收到 ${p.sender} 的选票是在 ${at(p.row)}，没有回复。`,
+  withheldVote: ({ line }) =>
+    `${line.node} 不投票给任何服务器。在 ${moment(line.atUs)}，${tell(line, 'zh-CN')}。`,
   lastOfAll: ({ line }) =>
     `在 ${moment(line.atUs)}，${tell(line, 'zh-CN')}。此后 ${line.node} 再没有为产生领导者做过任何事`,
   votedForOutsider: (p) =>

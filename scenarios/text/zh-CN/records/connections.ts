@@ -8,7 +8,7 @@ export const properties = {
       '彼此连通的服务器完成选举和同步时不会等到超时，并保持连接。沉默的服务器或会话在其超时结束时被放弃。定时器只在服务器等待期间运行。',
     damage: (p) =>
       ({
-        needless: '服务器 {server} 放弃了一台仍在应答的服务器',
+        needless: '服务器 {server} 放弃了一台没有受到故障影响的服务器',
         secondAttempt: '没有故障干扰选举，服务器 {server} 却在 {waitedMs} 毫秒后放弃了新的领导关系',
         early: '服务器 {server} 的一个超时应持续 {limitMs} 毫秒，却在 {waitedMs} 毫秒后就结束了',
         late: '服务器 {server} 的一个超时应在 {limitMs} 毫秒内结束，却已持续 {waitedMs} 毫秒',

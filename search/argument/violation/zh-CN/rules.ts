@@ -10,7 +10,7 @@ export const rulesInChinese: Readonly<Record<keyof typeof rulesInEnglish, string
   order: '服务器必须依次按纪元、zxid 和编号选择较高的选票',
   answer: '只有发送者落后时，服务器才应回复选票',
   resent: '只有选票或轮次改变时，服务器才应重新发送选票',
-  unanswered: '服务器必须回复落后者或非投票者的选票',
+  unanswered: '服务器必须回复非投票者；如果自己已有决定或轮次领先，还必须回复正在寻找领导者的投票者',
   unread: '服务器必须在且仅在寻找领导者时，把投票者的选票交给选举线程',
   wrongAnswer: '服务器必须以自己的选票、轮次和状态作答',
   backedOff: '服务器必须把等待选票的时间加倍，直到 maxNotificationInterval',

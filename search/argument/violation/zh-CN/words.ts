@@ -101,6 +101,11 @@ export const chinese: Translation<typeof english> = {
     `${p.row.node} 在 ${at(p.row)} 应用了重配置 ${id(p.row.data)}，却仍在使用配置 ${zxidAsPair(p.version)}。`,
   pendingVoters: (p) =>
     `新配置需要${quorumText(p.quorum)}。其中${p.present.length === 0 ? `没有一台站在 ${p.server} 一边` : `站在 ${p.server} 一边的只有 ${list(p.present, 'zh-CN')}`}。`,
+  silentSince: (p) =>
+    `${p.row.node} 在 ${at(p.row)} 收到 ${p.row.peer} 的 ${p.packet}，之后又收到 ${p.more} 个包，却再没有向 ${p.row.peer} 发送任何东西。`,
+  role: ({ row }) => `${row.node} 从 ${at(row)} 起处于 ${row.data.to}。`,
+  misnamedAck: (p) =>
+    `在 ${at(p.row)}，${p.row.node} 要确认的是 ${id(p.row.data)}，发出的 ACK 却写着 ${zxidAsPair(p.named)}。`,
   inFile: (p) => `${p.server} 的文件 ${p.name} 里是 ${p.value}。`,
   sentToOthers: (p) =>
     `领导者 ${p.row.node} 在 ${at(p.row)} 提出了 ${whole(p.record)}，${p.receivers.length === 0 ? '却没有发给任何服务器' : `发给了 ${names(p.receivers)}，却没有发给 ${p.server}`}。`,
@@ -134,5 +139,7 @@ export const chinese: Translation<typeof english> = {
       ? `没有学习者在 PING 中向 ${p.leader} 报告过该会话。`
       : `${p.row.peer} 最后一次在 PING 中向 ${p.leader} 报告该会话是在 ${at(p.row)}。`,
   expiry: (p) =>
-    p.row === undefined ? `${p.leader} 没有决定结束该会话。` : `${p.leader} 在 ${at(p.row)} 决定结束该会话。`,
+    p.row === undefined
+      ? `${p.leader} 没有决定结束该会话。`
+      : `${p.leader} 在 ${at(p.row)} 决定结束该会话，${p.isProposed ? '并已提出' : '却没有提出'}它的 closeSession。`,
 };

@@ -216,7 +216,7 @@ export const ofReleases = {
   // That issue added a feature, and shortened the wait with it.
   'ZOOKEEPER-3140': {
     sentence:
-      'A follower whose leader does not listen yet waits a second before it tries again, so no leader is established if initLimit × tickTime is a second or less.',
+      'A follower whose leader does not listen yet waits a second before it tries again. That delays each such attempt, and no leader is ever established if initLimit × tickTime is a second or less.',
     history: { seenIn: '3.3.0', fixed: ['3.6.0'] },
     ids: [3398],
     fix: { order: 22, onlyDelays: true, rules: ['connectRetryMs', 'connectWithinSyncLimit'] },

@@ -26,7 +26,8 @@ export const bugsInEnglish = {
   changed: (releases: Releases) => `changed in ${list(releases, 'en')}`,
   introduced: (p: { text: string; releases: Releases }) =>
     `${p.text}; introduced in ${list(p.releases, 'en')}`,
-  sparedLine: (p: { text: string; line: string }) => `${p.text}, so no release of ${p.line} has it`,
+  sparedLine: (p: { text: string; line: string }) =>
+    `${p.text} (${p.line} got the fix, but never had the bug)`,
   rule: (name: string) => `rule ${name} of docs/reference/releases.md`,
   aside: (p: { name: string; notes: readonly string[] }) => `${p.name} (${p.notes.join(', ')})`,
   switchedOn: () => 'injected',

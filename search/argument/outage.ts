@@ -83,7 +83,7 @@ function ofSeries(scene: Scene, root: Series, all: readonly Series[]): Argument 
   // Without a packet, the two have not agreed on their roles.
   const isApart = first.kind === 'timeout' && packet === undefined;
   const moves = isApart
-    ? lastMovesOf(scene, awaitedBy(scene, first.row), first.row.i).slice(-1).map(lastMove)
+    ? lastMovesOf(scene, awaitedBy(scene, first.row), first.row.i).slice(-1).map(moveBefore)
     : [];
   const later = others
     .slice(0, ORIGINS_MAX - 1)
@@ -185,6 +185,7 @@ function lastMovesOf({ past, lines }: Scene, servers: readonly ProcessId[], end:
     .toSorted((a, b) => a.row - b.row);
 }
 
+const moveBefore = (line: Line): Statement => stated('moveBefore', { line }, { i: line.row });
 const lastMove = (line: Line): Statement => stated('lastMove', { line }, { i: line.row });
 
 /** @returns That a looking server gets no vote from some of the others, if that is so in the second half of the outage. */

@@ -342,6 +342,7 @@ export const english = {
     `${p.server} last received a vote from ${p.sender} at ${at(p.row)}, and has not answered it.`,
   withheldVote: ({ line }: { line: Line }) =>
     `${line.node} votes for no server. At ${moment(line.atUs)}, ${tell(line, 'en')}.`,
+  moveBefore: ({ line }: { line: Line }) => `Before that, at ${moment(line.atUs)}, ${tell(line, 'en')}.`,
   lastOfAll: ({ line }: { line: Line }) =>
     `at ${moment(line.atUs)}, ${tell(line, 'en')}. After that, ${line.node} takes no step towards a leader`,
   votedForOutsider: (p: Of & { leader: number; other: number; row: At }) =>

@@ -96,7 +96,7 @@ it('no step is marked if its line reads the same with the fix', async () => {
 it('an ensemble of one waits for no followers, and a line of releases without the bug is named', async () => {
   const { out } = await typed('run', 'zookeeper-2247');
   expect(out).toContain('a disk error stopped 1 from logging writes');
-  expect(out).toContain('introduced in 3.5.1, so no release of 3.4 has it');
+  expect(out).toContain('introduced in 3.5.1 (3.4 got the fix, but never had the bug)');
 });
 
 it('a report of an outage names the rule, and then what has happened', async () => {

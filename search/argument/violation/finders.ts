@@ -1,6 +1,7 @@
 /** Where to look for the origin of a wrong value, by the names that `ruleNamesOf` gives. */
 import { differentZnode, proposal, session, unanswered, watch, znode } from './ofClients.ts';
 import {
+  comparison,
   configuration,
   earlier,
   failedWrite,
@@ -24,6 +25,7 @@ import {
 import { misnamedAck, stalledProposal, unactivated } from './ofStalls.ts';
 import {
   acks,
+  keptInTree,
   lastStart,
   misplaced,
   snapshot,
@@ -76,7 +78,7 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
     [snapshot, lastStart, way('synced', 'lacks', 'acked'), earlier],
   ],
   [['applied is committed'], [way(undefined, 'zxid'), acks]],
-  [['applied is committed: serves'], [way(undefined, 'zxid'), synchronisation]],
+  [['applied is committed: serves'], [keptInTree, way(undefined, 'zxid'), synchronisation]],
   [['hidesLog'], [unappliedLog, way(undefined, 'expected'), lastValue('zxid')]],
   [['ack'], [acks, input]],
   [
@@ -113,6 +115,10 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
     [reason, heard, input],
   ],
   [['timeouts are kept: needless'], [reason, misnamedAck, unansweredPackets, heard, input]],
+  [
+    ['order', 'lastWait'],
+    [comparison, input],
+  ],
   [['answer'], [input, role]],
   [['stepDown', 'keepsSlow'], [heard]],
   [['timeouts are kept: late'], [reason, heard]],

@@ -3,6 +3,7 @@ import type { ProcessId, TraceRow } from '../../../sim/index.ts';
 import { originOf } from '../origin.ts';
 import { isPacket, messageIn, packetText } from './packets.ts';
 import { type Clue, clue, type Finder, frameOf, lastRowOf, numberIn, type Scene } from './scene.ts';
+import { RUNGS } from './words.ts';
 
 const INPUTS = ['deliver', 'timerFire', 'boot', 'closed'];
 
@@ -207,6 +208,18 @@ export const unansweredPackets: Finder = (scene) => {
     const params = { row: first, packet: packetText(messageIn(first)), more: got.length - 1 };
     return { ...clue('silentSince', params, first), blames: peer };
   });
+};
+
+/** How the server has compared the votes in the event of the violation, if it has. */
+export const comparison: Finder = (scene) => {
+  const { event } = scene.breach.at(-1) ?? {};
+  const row = scene.past.last(
+    'voteCompared',
+    scene.server,
+    lastRowOf(scene),
+    (compared) => compared.event === event,
+  );
+  return row && row.data.mine !== null && row.data.decidedBy in RUNGS ? [clue('compared', { row }, row)] : [];
 };
 
 /** The state in which a server has got a vote. */

@@ -260,6 +260,18 @@ export function unacknowledgedBy(scene: Scene, leader: ProcessId, zxid: number |
 export const unacknowledged: Finder = (scene) =>
   unacknowledgedBy(scene, scene.server, numberIn(scene.values, 'zxid'));
 
+/** A TRUNC after which the tree of a learner still has what the log has lost. */
+export const keptInTree: Finder = (scene) => {
+  const { past, server, values } = scene;
+  const record = recordWith(scene, numberIn(values, 'zxid'));
+  const row = past.last('databaseReplaced', server, lastRowOf(scene));
+  if (!record || row?.data.mode !== 'TRUNC' || row.data.zxid >= record.zxid || !frameOf(scene, server))
+    return [];
+  const frame = past.after(server, row.i);
+  if (!inTree(frame, record)) return [];
+  return [clue('keptInTree', { row, record, isLogged: inLog(frame, record) }, row)];
+};
+
 /** A COMMIT that comes during a synchronisation must be kept until the learner serves. */
 export const unservedCommit: Finder = (scene) => {
   const { past, server, rows, values } = scene;

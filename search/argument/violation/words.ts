@@ -33,7 +33,9 @@ const whole = (record: LogRecord): string =>
   `${id(record)} (${isReconfig(record) ? 'a reconfig' : txnText(record.txn)})`;
 const party = ({ peer }: Peer): string => (peer === null ? 'a client' : String(peer));
 const orNone = (servers: readonly number[]): string =>
-  servers.length === 0 ? 'no server' : list(servers, 'en');
+  servers.length === 0
+    ? 'no server'
+    : `${servers.length === 1 ? 'server' : 'servers'} ${list(servers, 'en')}`;
 
 export const valueText = (name: string, value: number): string =>
   name === 'zxid' ? zxidAsPair(value) : String(value);
@@ -65,6 +67,9 @@ const lackText = (lacks: Goal, hasCommit: boolean): string =>
 /** @param fields - Those that differ; the path itself, if only one server has the znode. */
 const znodeText = (fields: string | null, path: string): string =>
   fields === path ? 'a znode' : (fields ?? 'no znode');
+
+/** What can decide between two votes. */
+export const RUNGS: Readonly<Record<string, string>> = { peerEpoch: 'epoch', zxid: 'zxid', sid: 'id' };
 
 const stakes = {
   safety: 'safety. ZAB guarantees that all servers have one history, with each committed write.',
@@ -156,6 +161,10 @@ export const english = {
   role: ({ row }: { row: Row<'stateChanged'> }) => `${row.node} has been ${row.data.to} since ${at(row)}.`,
   misnamedAck: (p: { row: Row<'ackSent'>; named: number }) =>
     `At ${at(p.row)}, ${p.row.node} had ${id(p.row.data)} to acknowledge, but the ACK that it sent named ${zxidAsPair(p.named)}.`,
+  compared: ({ row: { node, data } }: { row: Row<'voteCompared'> }) =>
+    `${node} compared the two votes, and preferred ${data.accepted ? 'the other one' : 'its own'}; the ${RUNGS[data.decidedBy]} decided.`,
+  keptInTree: (p: { row: Row<'databaseReplaced'>; record: LogRecord; isLogged: boolean }) =>
+    `After the TRUNC to ${id(p.row.data)}, at ${at(p.row)}, ${p.row.node} still had ${id(p.record)} in its tree, ${p.isLogged ? 'and in its log' : 'but no longer in its log'}.`,
   inFile: (p: Of & { name: string; value: number }) => `The file ${p.name} of ${p.server} has ${p.value}.`,
   sentToOthers: (p: At & About & { receivers: readonly number[] }) =>
     `Leader ${p.row.node} proposed ${whole(p.record)} at ${at(p.row)}, and has ${p.receivers.length === 0 ? 'sent it to no server' : `sent it to ${names(p.receivers)}, but not to ${p.server}`}.`,

@@ -287,6 +287,7 @@ export const chinese: Translation<typeof english> = {
   leftUnanswered: (p) => `${p.server} 最后一次收到 ${p.sender} 的选票是在 ${at(p.row)}，没有回复。`,
   withheldVote: ({ line }) =>
     `${line.node} 不投票给任何服务器。在 ${moment(line.atUs)}，${tell(line, 'zh-CN')}。`,
+  moveBefore: ({ line }) => `在此之前的 ${moment(line.atUs)}，${tell(line, 'zh-CN')}。`,
   lastOfAll: ({ line }) =>
     `在 ${moment(line.atUs)}，${tell(line, 'zh-CN')}。此后 ${line.node} 再没有为产生领导者做过任何事`,
   votedForOutsider: (p) =>

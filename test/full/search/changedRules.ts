@@ -272,6 +272,21 @@ export const changedRules: readonly ChangedRule[] = [
     says: [/[Tt]he snapshot that 1 received at .* had 1\.1|1 received a snapshot with 1\.1/],
   },
   {
+    name: 'a learner keeps its tree after a TRUNC',
+    rule: [
+      'protocol/synchronization/syncWithLeader.ts',
+      'withLastProcessed(«restored(self.snapshots, self.log, self)», zxid)',
+      'before',
+    ],
+    story: story(disks('1.4', '1.3', '1.3'), [
+      { at: '0s', start: [2, 3] },
+      { at: '1s', start: 1 },
+    ]),
+    fails: 'synchronisation',
+    server: 1,
+    says: [/TRUNC to 1\.3/, /1\.4/],
+  },
+  {
     name: 'a rule throws a TypeError',
     rule: [READ, 'return commitPending(self, «packet.zxid», out)', 'packet.zxid()'],
     story: story({ servers: 2 }, [begin, write('1s', 1)]),

@@ -140,7 +140,7 @@ export const causes: Readonly<Record<FaultName, (whom: string) => string>> = {
   loseDisk: (whom) => `${whom} 的磁盘丢失`,
   restoreDisk: (whom) => `${whom} 的磁盘恢复到较早的状态`,
   ignoreSyncs: (whom) => `${whom} 的磁盘谎报 fsync`,
-  expire: (whom) => `${whom} 的会话过期`,
+  expire: (whom) => `客户端 ${whom} 的会话过期`,
   disconnect: (whom) => `客户端 ${whom} 的连接断开`,
   isolate: (whom) => `客户端 ${whom} 被隔离`,
   moveClient: (whom) => `客户端 ${whom} 换了服务器`,

@@ -192,7 +192,7 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ZOOKEEPER-2332':
     '如果最新的日志是空文件（例如磁盘写满之后），服务器无法读取日志，既不能投票，也不能启动。',
   'ZOOKEEPER-3140':
-    '领导者尚未监听时，跟随者要等一秒才重试；如果 initLimit × tickTime 不超过一秒，就永远无法确立领导者。',
+    '领导者尚未监听时，跟随者要等一秒才重试，每次这样的尝试都因此推迟；如果 initLimit × tickTime 不超过一秒，就永远无法确立领导者。',
   leaderCheckedIn: '加入同一轮中已作出决定的服务器时，服务器却在其他轮次的选票中等待领导者的确认。',
   untrustedVotesIgnored: '丢失了数据的服务器照常投票，因此可能帮助选出缺少已提交事务的领导者。',
   reloadsUnlessRunning: '每当角色结束，服务器都从磁盘重新加载数据，即使它还没有开始服务。',

@@ -7,7 +7,7 @@ import { names, txnText } from '../../../../scenarios/text/narration/zh-CN/phras
 import { isReconfig } from '../../terms.ts';
 import { at, id, votersText } from '../../words.ts';
 import { when } from '../../zh-CN/words.ts';
-import { type english, type Goal, majorityOf, type Stage, valueText, withZxids } from '../words.ts';
+import { type english, type Goal, majorityOf, RUNGS, type Stage, valueText, withZxids } from '../words.ts';
 
 const whole = (record: LogRecord): string =>
   `${id(record)}（${isReconfig(record) ? '重配置' : txnText(record.txn)}）`;
@@ -106,6 +106,10 @@ export const chinese: Translation<typeof english> = {
   role: ({ row }) => `${row.node} 从 ${at(row)} 起处于 ${row.data.to}。`,
   misnamedAck: (p) =>
     `在 ${at(p.row)}，${p.row.node} 要确认的是 ${id(p.row.data)}，发出的 ACK 却写着 ${zxidAsPair(p.named)}。`,
+  compared: ({ row: { node, data } }) =>
+    `${node} 比较了两张选票，选择了${data.accepted ? '对方的' : '自己的'}；起决定作用的是 ${RUNGS[data.decidedBy]}。`,
+  keptInTree: (p) =>
+    `在 ${at(p.row)} 截断到 ${id(p.row.data)} 之后，${p.row.node} 的数据树里仍有 ${id(p.record)}，${p.isLogged ? '日志里也有' : '而日志里已经没有'}。`,
   inFile: (p) => `${p.server} 的文件 ${p.name} 里是 ${p.value}。`,
   sentToOthers: (p) =>
     `领导者 ${p.row.node} 在 ${at(p.row)} 提出了 ${whole(p.record)}，${p.receivers.length === 0 ? '却没有发给任何服务器' : `发给了 ${names(p.receivers)}，却没有发给 ${p.server}`}。`,

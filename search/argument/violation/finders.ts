@@ -40,6 +40,9 @@ import type { Finder } from './scene.ts';
 /** For a rule that is not listed: what the decision contradicts, and what has led to it. */
 export const usualFinders: readonly Finder[] = [earlier, input];
 
+/** The reply that shows an event to be missing may be to any request, so that request explains nothing. */
+const inputOfEvent: Finder = (scene) => (scene.values['got'] === 'a reply' ? [] : input(scene));
+
 const groups: readonly (readonly [rules: readonly string[], finders: readonly Finder[]])[] = [
   [['ownVote'], [lastValue('currentEpoch'), lastValue('zxid')]],
   [
@@ -142,7 +145,7 @@ const groups: readonly (readonly [rules: readonly string[], finders: readonly Fi
   ],
   [
     ['events match the reference', 'an event comes before the data', 'a watch fires'],
-    [watch, input],
+    [watch, inputOfEvent],
   ],
   [['a live session does not expire'], [reason, session]],
   [['a silent session expires'], [stalledProposal, session]],

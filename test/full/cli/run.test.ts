@@ -168,6 +168,7 @@ describe('zablab run', () => {
     const { code, out } = await zablab(['run', 'wrong.yaml'], here);
     expect(code).toBe(1);
     expect(out).toMatch(/^checks +✗ .*not met/m);
+    expect(out).toMatch(/^✗ not met: .*\nplace +wrong\.yaml:\d+:\d+\n$/m);
   });
 
   it('exits with 1 if a property breaks unexpectedly', async () => {

@@ -1,9 +1,9 @@
 /**
  * Writes `docs/reference/procedures.md` and its stories: it makes the table of guarantees of each common procedure, and plays what that
- * finds on Debian's ZooKeeper. That takes long, so `npm run procedures` is not part of `npm run docs`.
+ * finds on Debian's ZooKeeper. That takes long, so `npm run procedures` is not part of `npm run docs`, and takes the names of procedures.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeStory } from '../../../scenarios/story/syntax/writeStory.ts';
@@ -11,10 +11,12 @@ import { readCapsule } from '../../../search/capsule/read.ts';
 import type { GuaranteeFields } from '../../../cli/output/report/guarantees.ts';
 import { isClientGuarantee } from '../../../search/guarantees/guarantee.ts';
 import { DEBIAN_JAR, onRealServers } from '../../confirm/onRealServers.ts';
-import { type Harm, proceduresPage, SET_ASIDE } from './proceduresPage.ts';
+import { type Harm, proceduresPage, type Searched, SET_ASIDE } from './proceduresPage.ts';
 
 const PAGE = 'docs/reference/procedures.md';
 const FOLDER = 'docs/examples/procedures';
+/** The results of all procedures, by name. The page is written from these. */
+const RESULTS = `${FOLDER}/found/results.json`;
 const PROCEDURES = {
   none: 'Three servers without any procedure',
   restart: 'A rolling restart of three servers',
@@ -33,7 +35,6 @@ const PROCEDURES = {
 interface Report {
   /** Null if it is too long for a report. */
   readonly story: string | null;
-  readonly mistake: { readonly names: readonly string[] } | null;
   readonly harms: readonly { readonly name: string }[];
 }
 
@@ -57,16 +58,14 @@ const storyPath = (name: string, harm: string): string => `${FOLDER}/found/${nam
 const onDebian = (path: string, harm: string): string =>
   onRealServers(path, harm, { real: DEBIAN_JAR, release: '3.8.0' }).result;
 
+const readResults = () => JSON.parse(readFileSync(RESULTS, 'utf8')) as Record<string, Searched>;
+
 /** A search that misses a harm does not disprove it, so a stored story stays for as long as it does that harm. */
-function storedHarm(path: string, name: string): Omit<Harm, 'real'> | null {
-  const { report } = existsSync(path) ? (zablab('run', path) as { readonly report?: Report | null }) : {};
-  if (!report?.harms.some((harm) => harm.name === name)) return null;
-  const cells = readFileSync(PAGE, 'utf8').split(' | ');
-  const cell = cells.find((text) => text.endsWith(`](../../${path})`));
-  if (cell === undefined) throw new Error(`${PAGE} does not say how many faults ${path} has`);
-  const bugs = report.mistake?.names ?? [];
-  const cause = bugs.length === 0 ? 'no bug' : `${bugs.length === 1 ? 'bug' : 'bugs'} ${bugs.join(', ')}`;
-  return { name, path, faults: Number.parseInt(cell.slice(1), 10), cause, remedy: null, isStored: true };
+function storedHarm(procedure: string, name: string): Harm | null {
+  const stored = readResults()[procedure]?.harms.find((harm) => harm.name === name);
+  if (stored === undefined) return null;
+  const { report } = zablab('run', stored.path) as { readonly report?: Report | null };
+  return report?.harms.some((harm) => harm.name === name) ? { ...stored, isStored: true } : null;
 }
 
 function harmOf(
@@ -76,7 +75,7 @@ function harmOf(
 ): readonly Harm[] {
   const { name, faults, cause, remedy, capsule, fails } = row;
   const path = storyPath(procedure, name);
-  const stored = storedHarm(path, name);
+  const stored = storedHarm(procedure, name);
   if (stored !== null && (!fails || stored.faults < (faults ?? Infinity)))
     return [{ ...stored, real: onDebian(path, name) }];
   rmSync(path, { force: true });
@@ -88,18 +87,25 @@ function harmOf(
   return [{ name, path, faults, cause, remedy, isStored: false, real: onDebian(path, name) }];
 }
 
-const procedures = Object.entries(PROCEDURES).map(([name, title]) => {
+function search(name: string, title: string): Searched {
   const file = `${name === 'grow-at-once' ? 'scenarios/stories/operation' : FOLDER}/${name}.yaml`;
-  const accepted = name === 'none' ? [] : ['--accept', SET_ASIDE];
-  const document = zablab('fuzz', file, ...accepted, '--out', out) as Document;
+  const fixes = name === 'none' ? [] : ['--set', `fixes=${SET_ASIDE}`];
+  const document = zablab('fuzz', file, ...fixes, '--out', out) as Document;
   const [tried] = document.tried;
   if (tried === undefined) throw new Error(`${file} has no table`);
   const harms = document.guarantees.flatMap((row) =>
     isClientGuarantee(row.name) ? [] : harmOf(name, row, document),
   );
-  process.stderr.write(`${title}\n${harms.map((harm) => JSON.stringify(harm)).join('\n')}\n`);
   return { title, file, tried, harms };
-});
-rmSync(out, { recursive: true });
+}
 
-writeFileSync(PAGE, proceduresPage(procedures));
+const named = process.argv.slice(2);
+for (const [name, title] of Object.entries(PROCEDURES)) {
+  if (named.length > 0 && !named.includes(name)) continue;
+  const searched = search(name, title);
+  const results = { ...readResults(), [name]: searched };
+  process.stderr.write(`${title}\n${searched.harms.map((harm) => JSON.stringify(harm)).join('\n')}\n`);
+  writeFileSync(RESULTS, `${JSON.stringify(results, null, 2)}\n`);
+  writeFileSync(PAGE, proceduresPage(Object.values(results)));
+}
+rmSync(out, { recursive: true });

@@ -12,13 +12,13 @@ export interface Harm {
   readonly faults: number;
   readonly cause: string;
   readonly remedy: string | null;
-  /** An earlier search has found it, and this one has found no story with as few faults. */
+  /** A longer search has found it, and this one has found no story with as few faults. */
   readonly isStored: boolean;
   /** What real servers made of its story. */
   readonly real: string;
 }
 
-interface Searched {
+export interface Searched {
   readonly title: string;
   readonly file: string;
   readonly tried: Tried;
@@ -53,7 +53,7 @@ ${table(['procedure', 'worst harm', 'faults', 'remedy'], procedures.map(summaryO
 The table has the gravest harm that was found in each procedure, and the fewest faults that it took. The number links to the story. "None found" does not mean safe: a longer search, or another seed, may find more.
 
 The first row cannot be compared with the others. ZOOKEEPER-4882 and \`deleted-log-stays-open\` need only a failing disk and a restart, so they can harm any procedure.
-Only the first row counts them; the other searches have \`--accept ${SET_ASIDE}\`, to show what each procedure adds.
+Only the first row counts them; the other searches have \`--set fixes=${SET_ASIDE}\`, to show what each procedure adds.
 
 Each section has the harms from the [table of guarantees](fuzzing.md#the-table-of-guarantees) that \`zablab fuzz FILE\` prints, on the model of ZooKeeper with its [open bugs](open-bugs.md). \`npm run procedures\` writes them.
 

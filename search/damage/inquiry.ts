@@ -152,8 +152,12 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
       : firstBugEvent(mistake, ending, worst, serversShowing(seen?.[0], retraced));
   const isWhole = depth === 'all' && worst !== null && worst.event - savedEvents(run) <= EVENTS_REPEATED_MAX;
   const needs = isWhole ? neededSettings(endingAfter(run, worst), worst, budget) : [];
+  // As in `suspectsFor`, a verb that is behind one harm of a run answers for all of them.
   const verbs =
-    mistake === null && worst !== null ? verbsBehind(run, worst.property, budget, worst.atUs) : [];
+    (mistake === null ? effects.failures : [])
+      .values()
+      .map(({ property, atUs }) => verbsBehind(run, property, budget, atUs))
+      .find(({ length }) => length > 0) ?? [];
   const isHarmless =
     isBuiltIn(failure) && seen?.every(({ name }) => name !== 'outage' && name !== (asked.harm ?? name));
   // Where a server has broken a rule of the protocol, the story and its settings are not to blame.

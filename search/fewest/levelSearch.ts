@@ -11,7 +11,7 @@ import { Branch, type Point } from '../guided/branch.ts';
 import { MODE } from '../guided/standing.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import type { Level } from '../subject.ts';
-import { hasTwoQuorums, type Look, lookAt, rolesIn } from './likeness.ts';
+import { hasTwoQuorums, type Look, lookAt, orphanDepth, rolesIn } from './likeness.ts';
 import { type NextFault, nextFaults } from './nextFaults.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
 import {
@@ -208,7 +208,7 @@ export class LevelSearch {
     const branch = new Branch(from, {
       isEnd: isPastHelp,
       noteworthy: (seen, on) => {
-        if (path?.hasRace === false && this.levelsLeft > 0 && noteworthyIn(seen, this.frame.ids))
+        if (path !== null && this.mayRace(path) && noteworthyIn(seen, this.frame.ids))
           this.reach(on, path, 'race');
         return null;
       },
@@ -224,6 +224,11 @@ export class LevelSearch {
     }
     this.events += branch.run.world.eventCount - from.run.world.eventCount + TRY_EVENTS;
     return branch;
+  }
+
+  /** It takes a race to leave an orphan, and few states have one. So that search can afford more races. */
+  private mayRace({ hasRace }: Path): boolean {
+    return this.levelsLeft > 0 && (!hasRace || this.aim === 'different-data');
   }
 
   private stepsOf(
@@ -244,7 +249,9 @@ export class LevelSearch {
   private follow(branch: Branch, path: Path): void {
     const endUs = Math.max(this.frame.endMs * 1_000, branch.overUs + this.restUs);
     const hasWaits = this.frame.story.steps.some((step) => 'waitFor' in step);
-    const needsData = this.aim === 'lost-write';
+    // After a write in a later epoch, the holder of an orphan gets a snapshot, and has no log to repair.
+    const needsData =
+      this.aim === 'lost-write' || (this.aim === 'different-data' && path.faults.length === 0);
     for (let isFirst = path.faults.length > 0; this.rest(branch, this.restUs); isFirst = false) {
       const state = this.reach(branch, path, 'rest');
       const areOver = path.faults.length > 0 && branch.overUs < branch.run.world.nowUs;
@@ -283,8 +290,10 @@ export class LevelSearch {
     // A fault matters more at the server that wins the next election.
     const next = Math.max(...look.all.map(({ id, mode }) => (mode === MODE.serving ? id : 0)));
     const hitsNext = faults.some(({ servers }) => servers.length === 1 && servers[0] === next);
+    const orphan = this.aim === 'different-data' ? orphanDepth(branch, look) : null;
     const key = [
       kind,
+      orphan,
       stepsDone,
       breachCount,
       hitsNext,
@@ -294,11 +303,13 @@ export class LevelSearch {
     if (this.seen.has(key)) return this.seen.get(key) === this.branches ? 'again' : 'known';
     this.seen.set(key, this.branches);
     if (this.levelsLeft <= 0 || harmsIn(branch.run).some(({ name }) => name === this.aim)) return 'new';
+    if (orphan === 0) return 'new';
     const isRace = kind === 'race';
     // An operator asks about an ensemble that runs, so its first election comes last.
     const isStarting = faults.length === 0 && look.all.every(({ mode }) => mode !== MODE.leading);
     const danger =
       2 * look.disagreement +
+      3 * (orphan ?? 0) +
       // A later step of the story may take away the copies that are left.
       3 *
         Number(
@@ -306,7 +317,8 @@ export class LevelSearch {
         ) +
       3 * Number(inForce.some(({ verb, servers }) => verb === 'partition' && hasTwoQuorums(look, servers))) +
       (this.aim === 'split-brain' ? 0.5 : 2) * (Number(breachCount > 0) + (isRace ? 0 : look.gap));
-    const late = isRace ? 2 + 3 * faults.length + 3 * Number(isStarting && stepsDone < 2) : 0;
+    const late =
+      isRace && orphan === null ? 2 + 3 * faults.length + 3 * Number(isStarting && stepsDone < 2) : 0;
     const wide = faults.filter(({ servers }) => 2 * servers.length > look.all.length).length;
     const rank = late + wide - danger - 2 * Number(danger > before) - Number(hitsNext && danger > 0);
     const shape = [

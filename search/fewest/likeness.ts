@@ -34,13 +34,34 @@ function votersIn(quorum: QuorumSystem | null): string {
   return votersTexts.get(quorum) ?? '';
 }
 
-function lacks(disk: Disk<unknown>, zxid: Zxid): boolean {
+function hasLogged(disk: Disk<unknown>, zxid: Zxid): boolean {
   const { log } = (disk as Disk<ZabStored>).durable;
   for (let index = log.length - 1; index >= 0; index--) {
     const one = log.at(index);
-    if (typeof one === 'object' && one.type === 'stored' && one.record.zxid === zxid) return false;
+    if (typeof one === 'object' && one.type === 'stored' && one.record.zxid === zxid) return true;
   }
-  return !isInSnapshot(disk, zxid);
+  return false;
+}
+
+const lacks = (disk: Disk<unknown>, zxid: Zxid): boolean =>
+  !hasLogged(disk, zxid) && !isInSnapshot(disk, zxid);
+
+/**
+ * An orphan is a write that only one server has logged. Recovery must commit it or remove it.
+ *
+ * @returns How firmly a server holds one. 0: none does. 1: in its log. 2: in its tree, too. 3: in a snapshot.
+ */
+export function orphanDepth({ run }: Branch, { all }: Look): number {
+  const states = run.world.states();
+  const depths = all.map(({ id, applied }) => {
+    const disk = states.diskOf(id);
+    const last = (disk as Disk<ZabStored>).durable.log.last();
+    if (typeof last !== 'object' || last.type !== 'stored' || last.record.txn.type !== 'set') return 0;
+    const { zxid } = last.record;
+    if (all.some((other) => other.id !== id && hasLogged(states.diskOf(other.id), zxid))) return 0;
+    return applied !== zxid && applied !== 0 ? 1 : isInSnapshot(disk, zxid) ? 3 : 2;
+  });
+  return Math.max(...depths);
 }
 
 /** Servers have the same number if they have the same settings, and the same steps name them. */

@@ -80,7 +80,7 @@ export const clientSearch = (options: GuaranteeOptions, name: ClientGuarantee): 
 /** A search by levels reaches a split brain only where the story lets two quorums miss each other. */
 function aimsFor(stories: readonly Scenario[]): readonly Aim[] {
   const mayDivide = stories.some((story) => gapsIn(story).setup.some((gap) => gap !== 'disk'));
-  return mayDivide ? ['split-brain', 'lost-write'] : ['lost-write'];
+  return [...(mayDivide ? ['split-brain' as const] : []), 'lost-write', 'different-data'];
 }
 
 type Varied = ReturnType<ReturnType<typeof singleFaultsOf>['varied']>;

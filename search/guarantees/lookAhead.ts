@@ -17,7 +17,7 @@ export function runsAhead(order: Order, find: HarmName): readonly number[] {
   const rankOf = (run: number): number => {
     const stage = stageOf(run, order);
     if (stage.kind !== 'levels') return run === 0 ? 0 : 3;
-    return (stage.aim === 'split-brain') === (find === 'split-brain') ? 1 : 2;
+    return stage.aim === find ? 1 : 2;
   };
   return Array.from({ length: firstRandomRun(order) }, (_, run) => run).sort((a, b) => rankOf(a) - rankOf(b));
 }

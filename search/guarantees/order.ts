@@ -6,16 +6,14 @@ import { ROOTS } from '../fewest/tries.ts';
 import type { Span } from '../guided/spans.ts';
 
 /** What a search by levels favours. It notes every harm. */
-export type Aim = 'split-brain' | 'lost-write';
+export type Aim = 'split-brain' | 'lost-write' | 'different-data';
 
 /** Plain data. */
 export interface Order {
   /** So many runs have all single faults. */
   readonly singleRuns: number;
-  /** Each has a search by levels. */
-  readonly aims: readonly Aim[];
-  /** Of each such search. */
-  readonly levelRuns: number;
+  /** The searches by levels. */
+  readonly levels: readonly { readonly aim: Aim; readonly span: Span }[];
 }
 
 export type Stage =
@@ -31,6 +29,8 @@ const FAULTS_OF_RUN = 200;
 const FIRST_FULL_RUN = 40;
 
 const LEVEL_RUNS = { min: 50, max: 100 };
+/** The search for different data continues only the few states with an orphan, so it gets fewer runs. */
+const SHARE_OF_ORPHANS = 1 / 3;
 /** The default search ends after these. Coverage-guided runs come later. */
 const RANDOM_RUNS = 200;
 
@@ -47,15 +47,21 @@ export function orderFor(singleFaults: number, aims: readonly Aim[]): Order {
   let singleRuns = 1;
   while (faultsBefore(singleRuns) < singleFaults) singleRuns++;
   const levelRuns = Math.max(LEVEL_RUNS.min, Math.min(LEVEL_RUNS.max, Math.ceil(1.4 * singleRuns)));
-  return { singleRuns, aims, levelRuns };
+  let to = singleRuns + 1;
+  const levels = aims.map((aim) => {
+    const from = to;
+    to += Math.ceil(levelRuns * (aim === 'different-data' ? SHARE_OF_ORPHANS : 1));
+    return { aim, span: { from, to } };
+  });
+  return { singleRuns, levels };
 }
 
-export const firstRandomRun = ({ singleRuns, aims, levelRuns }: Order): number =>
-  singleRuns + 1 + aims.length * levelRuns;
+export const firstRandomRun = ({ singleRuns, levels }: Order): number =>
+  levels.at(-1)?.span.to ?? singleRuns + 1;
 
 export const defaultRunsOf = (order: Order): number => firstRandomRun(order) + RANDOM_RUNS;
 
-export function stageOf(run: number, { singleRuns, aims, levelRuns }: Order): Stage {
+export function stageOf(run: number, { singleRuns, levels }: Order): Stage {
   if (run < singleRuns)
     return {
       kind: 'single',
@@ -63,9 +69,6 @@ export function stageOf(run: number, { singleRuns, aims, levelRuns }: Order): St
       to: run + 1 < singleRuns ? faultsBefore(run + 1) : Infinity,
     };
   if (run === singleRuns) return { kind: 'clients' };
-  const number = Math.floor((run - singleRuns - 1) / levelRuns);
-  const [aim, from] = [aims[number], singleRuns + 1 + number * levelRuns];
-  return aim === undefined
-    ? { kind: 'random' }
-    : { kind: 'levels', aim, span: { from, to: from + levelRuns } };
+  const search = levels.find(({ span }) => run < span.to);
+  return search === undefined ? { kind: 'random' } : { kind: 'levels', ...search };
 }

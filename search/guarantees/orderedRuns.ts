@@ -46,7 +46,7 @@ export function orderedRuns(
     return searches.play(
       seed,
       span,
-      (ofSpan) => new LevelSearch(frame, ofSpan, aim, order.levelRuns * EVENTS_OF_RUN),
+      (ofSpan) => new LevelSearch(frame, ofSpan, aim, (span.to - span.from) * EVENTS_OF_RUN),
       (search, ofRun) => {
         const untilEvent = EVENTS_OF_RUN * (numberIn(ofRun) - span.from + 1);
         return playLevels(search, frame, {

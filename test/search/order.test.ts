@@ -10,7 +10,7 @@ import { accountOfTally, counterexamplesToShow, merge, tallyOf } from '../../sea
 it('each single fault is in one run, and all of them come before any combination', async () => {
   await fc.assert(
     fc.property(fc.integer({ min: 1, max: 60_000 }), (faults) => {
-      const order = orderFor(faults, ['split-brain', 'lost-write']);
+      const order = orderFor(faults, ['split-brain', 'lost-write', 'different-data']);
       const stages = Array.from({ length: defaultRunsOf(order) }, (_, run) => stageOf(run, order));
       expect([...new Set(stages.map(({ kind }) => kind))]).toEqual(['single', 'clients', 'levels', 'random']);
       expect(stages.findIndex(({ kind }) => kind === 'random')).toBe(firstRandomRun(order));
@@ -26,14 +26,14 @@ it('each single fault is in one run, and all of them come before any combination
 });
 
 it('a search that looks ahead has the same runs, and begins with the levels for its harm', () => {
-  const order = orderFor(25_000, ['split-brain', 'lost-write']);
+  const order = orderFor(25_000, ['split-brain', 'lost-write', 'different-data']);
   const runs = runsAhead(order, 'different-data');
   expect(runs.toSorted((a, b) => a - b)).toEqual(
     Array.from({ length: firstRandomRun(order) }, (_, run) => run),
   );
   expect(runs.slice(0, 2).map((run) => stageOf(run, order))).toMatchObject([
     { from: 0 },
-    { aim: 'lost-write' },
+    { aim: 'different-data' },
   ]);
   expect([looksAhead(order), looksAhead(orderFor(9_000, ['lost-write']))]).toEqual([true, false]);
 });

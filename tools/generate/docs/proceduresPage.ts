@@ -3,7 +3,7 @@ import { grouped } from '../../../scenarios/text/format.ts';
 import type { Tried } from '../../../search/subject.ts';
 import { table } from './markdown.ts';
 
-export const SET_ASIDE = 'ZOOKEEPER-4882,deleted-log-stays-open';
+export const SET_ASIDE = 'ZOOKEEPER-1549,ZOOKEEPER-4882,deleted-log-stays-open';
 
 export interface Harm {
   readonly name: string;
@@ -52,7 +52,7 @@ ${table(['procedure', 'worst harm', 'faults', 'remedy'], procedures.map(summaryO
 
 The table has the gravest harm that was found in each procedure, and the fewest faults that it took. The number links to the story. "None found" does not mean safe: a longer search, or another seed, may find more.
 
-The first row cannot be compared with the others. ZOOKEEPER-4882 and \`deleted-log-stays-open\` need only a failing disk and a restart, so they can harm any procedure.
+The first row cannot be compared with the others. ZOOKEEPER-1549, ZOOKEEPER-4882 and \`deleted-log-stays-open\` need only two faults, so they can harm any procedure.
 Only the first row counts them; the other searches have \`--set fixes=${SET_ASIDE}\`, to show what each procedure adds.
 
 Each section has the harms from the [table of guarantees](fuzzing.md#the-table-of-guarantees) that \`zablab fuzz FILE\` prints, on the model of ZooKeeper with its [open bugs](open-bugs.md). \`npm run procedures\` writes them.

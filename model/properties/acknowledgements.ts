@@ -154,7 +154,8 @@ function epochFirst(
   const disk = states.diskOf(id);
   if (stage.kind !== 'synchronizing' || stage.epoch !== owed.newEpoch || storedEpoch(disk) !== stage.epoch)
     return null;
-  const synced = lastKept(disk, server.release, owed.zxid);
+  // A disk keeps its writes in order, so the sync of the epoch also covers what a killed process has written and not synced.
+  const synced = lastKept({ ...disk, durable: disk.contents }, server.release, owed.zxid);
   if (synced >= Math.min(owed.zxid, makeZxid(stage.epoch, 0))) return null;
   if (isAnyInjected(server.config) || isEarlier(server.release.name, '3.9.3')) return null;
   const history = treeOf(owed.leader, states)?.history;

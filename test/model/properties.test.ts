@@ -2,6 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { makeZxid, properties, zab, type ZabProcess, type ZabVocabulary } from '../../model/index.ts';
 import { type Plan, Run, World } from '../../sim/index.ts';
+import { playStory } from '../../scenarios/run/play.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { storyOf } from '../search/guarantees/storyOf.ts';
 import { ensemble } from './ensemble.ts';
 import { at, start, startsInTurn, Story } from './worlds.ts';
 
@@ -60,6 +63,26 @@ describe('no false alarm is raised', () => {
       20_000,
     );
     expect([story.broken, story.leader]).toEqual([[], 1]);
+  });
+
+  it.each([
+    [
+      'DIFF',
+      '{ at: 1s, write: { through: 3, path: /x, value: "1" } }',
+      '{ after: 2nd appended by 3, restart: [1, 3] }',
+      '{ after: 2nd applied by 1, restart: 1 }',
+    ],
+    [
+      'snapshot',
+      '{ at: 10s, kill: 1, for: 5s }',
+      '{ at: 10s, write: { through: 3, path: /x, value: "1" } }',
+      '{ at: 10s, cut: [2, 3], for: 5s }',
+      '{ after: snapshotTaken by 1 with reason newLeader, restart: 1 }',
+    ],
+  ])('when a learner is killed between the write and the sync of its %s', (_, ...steps) => {
+    const story = storyOf('servers: 3, tickTime: 1000, fixes: [all]', steps);
+    for (const seed of ['1', '2', '3', '4', '5'])
+      expect(playStory(resolveScenario({ ...story, seed })).failure, seed).toBeNull();
   });
 
   it.each([1, 'a server'])('when the link of %s takes longer than dialling may', (from) => {

@@ -103,6 +103,8 @@ const RUNS_TO_FIND = 5_000;
 const RUNS_FOR_OVERLAPS = 200;
 /** Each tries the same faults, with other delays. */
 const RUNS_FOR_CLIENTS = 50;
+/** The default table of a `zoo.cfg` has fewer single faults. A further thread would list them again, and add 200 MB of memory. */
+const FAULTS_OF_ONE_THREAD = 12_000;
 /** The limit of `FuzzOptions`. */
 const SERVERS_MAX = 9;
 
@@ -223,8 +225,9 @@ export function limitsOf(typed: CampaignOptions, isForOverlaps = false, listed?:
   const part = partOf(plan.runs ?? RUNS_MAX, shard);
   const runs = plan.runs === null ? Infinity : part.runs;
   const accept = acceptedBugs(typed.accept);
+  const isShortTable = listed !== undefined && plan.runs === ofTable && listed.faults <= FAULTS_OF_ONE_THREAD;
   const threads = {
-    workers: Math.min(workers ?? availableParallelism(), runs),
+    workers: Math.min(workers ?? (isShortTable ? 1 : availableParallelism()), runs),
     savesThreads: workers === undefined && !each,
   };
   return {

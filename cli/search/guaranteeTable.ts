@@ -63,9 +63,13 @@ export function failsSearch({ group }: FailureReport, setting: FuzzSetting): boo
   return broken === undefined || isFailing(broken, namesOf(setting));
 }
 
-/** @returns The entries that the table does not show: it has the limits on faults, and the bugs that do harm. */
+/** @returns The entries that the table does not show: it has the limits on faults, and the bugs that do harm. A loop that passes is no news. */
 export const beyondTable = (account: Account): Account =>
-  account.filter(({ known, topic }) => known === undefined && topic !== 'limits' && topic !== 'accepted');
+  account.filter((entry) => {
+    const { known, topic } = entry;
+    const isPassingLoop = topic === 'loop' && entry.outcome === 'missed' && entry.isOptional === true;
+    return known === undefined && topic !== 'limits' && topic !== 'accepted' && !isPassingLoop;
+  });
 
 /** A counterexample fails the search through an entry that has only the name of its property. Its row says more. */
 export function withTables(
@@ -74,14 +78,12 @@ export function withTables(
   counterexamples: readonly Counterexample[] = [],
 ): Judged {
   const properties = counterexamples.map(({ failure }) => failure.property);
-  // A story that breaks a guarantee as it is written may violate several properties in one event.
-  const isBrokenAsWritten = counterexamples.some(
-    ({ broken }) => broken.faults === 0 && broken.excuse === undefined,
-  );
+  // A run that breaks a guarantee violates further properties on the side. They have no run of their own to show.
+  const isBroken = counterexamples.some(({ broken }) => isFailing(broken, guaranteeNames));
   const isOnlyNamed = ({ kind, name, run, inquiry }: FailureRecord): boolean =>
     (run ?? inquiry) === undefined &&
     (kind === 'property'
-      ? isBrokenAsWritten || properties.includes(name)
+      ? isBroken || properties.includes(name)
       : kind === 'run' && properties.includes(name));
   const failures = record.failures.map((failure) =>
     isOnlyNamed(failure) ? { ...failure, isInTable: true } : failure,

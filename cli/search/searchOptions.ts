@@ -96,7 +96,7 @@ export const searchOptions = {
   runs: valued(
     'N|all',
     '1000',
-    'number of runs (default: 1000; with --find 5000, or 200 if the story cannot have the split brain; --bug stops when it finds the bug). all: with a story and --max-faults 1, try each single fault, and look for all four harms unless --find names one',
+    'number of runs (default: 1000; for a file, enough for its table; with --find 5000, or 200 if the story cannot have the split brain; --bug stops when it finds the bug). all: with a file and --max-faults 1, try each single fault',
     { read: runsOf, excludes: ['for'], determines: 'search' },
   ),
   for: valued('TIME', '60s', 'search for this long instead of a number of runs: 60s, 5m, 2h', {

@@ -40,7 +40,7 @@ export function worstFaults(
           })
         : kind === 'stop'
           ? guidedMessage('each.stop', { fault, faults: level?.stopped ?? 1 })
-          : guidedMessage('each.outage', { fault, time: moment(outageOf(runScenario(ended)).outageUs, 1) });
+          : guidedMessage('each.outage', { fault, time: moment(outageOf(runScenario(ended)).outageUs) });
     const name = [...(origin?.words ?? []), kind].map(fileWord).join('-');
     const path = origin?.folder.keep(name, writeStory(story), '.yaml') ?? null;
     return { kind, text: context.text(message), command: path && shellWords(['zablab', 'run', path]) };

@@ -42,8 +42,13 @@ interface Candidate {
 
 export const hasFault = ({ steps }: Candidate): boolean => steps.length > 0;
 
-/** Each state at rest, with the branch that has reached it first. */
-export type Reached = Map<string, Branch>;
+/** What later tries need to know of a try. Its branch would keep a whole run in memory. */
+interface Try {
+  hasStopped: boolean;
+}
+
+/** Each state at rest, with the try that has reached it first. */
+export type Reached = Map<string, Try>;
 
 /** Gets each moment at which a fault could come. */
 type Note = (on: Branch, pace: 'busy' | 'calm', besides?: 'newSession' | 'snapshot') => void;
@@ -153,9 +158,11 @@ export class SingleFaults {
       branch.act(() => steps);
       writeAtLeaders(branch, 1, keptIn(from));
     }
-    const alike = this.follow(branch, candidate, reached, listeners);
+    const own: Try = { hasStopped: false };
+    const alike = this.follow(branch, candidate, { reached, own }, listeners);
     if (alike === null) branch.play({ quietUs: 0, awaitsOwed: true });
-    if (hasStopped(branch.run) || (alike && this.stopped.has(alike))) this.stopped.add(branch);
+    own.hasStopped = hasStopped(branch.run) || alike?.hasStopped === true;
+    if (own.hasStopped) this.stopped.add(branch);
     if (alike === null && !branch.isOver && !branch.isCutShort && hasFault(candidate)) {
       // A procedure that has stopped leaves servers out that the rest of it would bring in.
       const isCounted = (id: ProcessId): boolean => !hasStopped(branch.run) || hasExited(id, branch.run);
@@ -166,13 +173,13 @@ export class SingleFaults {
     return branch;
   }
 
-  /** Plays to the end of the story, with a write in each new state. @returns The branch that has done the rest already, if any. */
+  /** Plays to the end of the story, with a write in each new state. @returns The try that has done the rest already, if any. */
   private follow(
     branch: Branch,
     candidate: Candidate,
-    reached: Reached,
+    { reached, own }: { readonly reached: Reached; readonly own: Try },
     { note, onUnsound }: Listeners,
-  ): Branch | null {
+  ): Try | null {
     const { run, overUs } = branch;
     let firstLeader: number | null = null;
     for (let isLast = false; !isLast;) {
@@ -188,10 +195,10 @@ export class SingleFaults {
       const first = reached.get(key);
       const isSound =
         run.breachCount <= this.ownBreaches && (isInForce || writableLeader(run.world.states()) !== null);
-      if (isSound && hasFault(candidate) && first !== undefined && first !== branch) return first;
-      reached.set(key, branch);
+      if (isSound && hasFault(candidate) && first !== undefined && first !== own) return first;
+      reached.set(key, own);
       if (run.breachCount > this.ownBreaches && first === undefined) onUnsound?.(branch);
-      if (candidate.isQuiet ? branch.depth === 0 : first !== branch) this.write(branch, candidate);
+      if (candidate.isQuiet ? branch.depth === 0 : first !== own) this.write(branch, candidate);
       if (note === undefined) continue;
       const leader = writableLeader(run.world.states());
       firstLeader ??= leader;

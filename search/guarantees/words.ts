@@ -39,7 +39,7 @@ function targetText(target: Target): string {
 }
 
 const bugsText = (bugs: readonly string[]): string =>
-  `${bugs.length === 1 ? 'bug' : 'bugs'} ${bugs.join(', ')}`;
+  `${bugs.length === 1 ? 'bug' : 'bugs'} ${list(bugs, 'en')}`;
 
 export const english = {
   faults: (p: { verbs: readonly string[] }) =>

@@ -1,8 +1,10 @@
 /** A search uses only the threads that shorten its wait. */
+import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { type Campaign, campaign } from '../../cli/search/campaign.ts';
 import { emptyChunk } from '../../cli/search/fuzzTask.ts';
+import { limitsOf } from '../../cli/search/fuzzOptions.ts';
 import type { WorkerPool } from '../../cli/search/pool.ts';
 
 /** @returns How many of eight threads had work at once. */
@@ -36,4 +38,15 @@ it.each([
   ['and up to run 5,000', 1_800, { ...aimed, runs: 5_000 }, 8],
 ])('%s', async (_, events, setting, threads) => {
   expect(await threadsFor(events, setting)).toBe(threads);
+});
+
+it.each([
+  ['the default table', {}, 9_000, 1],
+  ['with --workers', { workers: '3' }, 9_000, 3],
+  ['with --for', { for: '1m' }, 9_000, availableParallelism()],
+  ['a long procedure', {}, 25_000, availableParallelism()],
+])('the most threads for a file: %s', (_, typed, faults, workers) => {
+  const varied = { kinds: [], servers: [], moments: 0, lengthsMs: [] };
+  const listed = { ...varied, faults, runs: 70, plannedRuns: 200, defaultRuns: 400 };
+  expect(limitsOf(typed, false, listed).workers).toBe(workers);
 });

@@ -76,3 +76,14 @@ it('has the same rows in check --fuzz and in merged shards, and a missing shard 
   expect(killed.code).toBe(1);
   expect(killed.out).toMatch(/^✗ answered writes survive +1: power failure +not shrunk or examined$/m);
 });
+
+it('a property that a broken row violates on the side gets no report without a run', async () => {
+  const steps = ['0s, start: all', '20s, kill: 2', '21s, loseDisk: 2', '25s, start: 2'];
+  writeFileSync(
+    join(folder.path, 'wiped.yaml'),
+    `zablab: 3\nensemble: { servers: 3, tickTime: 1000 }\nsteps:\n${steps.map((step) => `  - { at: ${step} }\n`).join('')}`,
+  );
+  const { code, out } = await zablab('fuzz wiped.yaml --faults cut,partition,restart --runs 110 --workers 1');
+  expect([code, out]).toEqual([1, expect.stringContaining('your step 3 (loseDisk)')]);
+  expect(out).not.toMatch(/^repeat .* --runs/m);
+});

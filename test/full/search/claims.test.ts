@@ -102,7 +102,7 @@ it.each([
     'deliver-at-proposal',
   ].map((bug) => ({ variants: [bug] })),
   { forceSync: false },
-])('the claim of the README notices the loss of a write with %j', async (bug) => {
+])('a claim about answered writes notices the loss of a write with %j', async (bug) => {
   await expect(
     assertInvariant('canary', { story: storyOf(bug), claim, violated: true, runs: 1_000 }),
   ).resolves.toBeUndefined();

@@ -45,6 +45,19 @@ it.each(oneIn(3, ['a', 'b', 'c']))(
   },
 );
 
+it.each(oneIn(3, ['a', 'b', 'c']))(
+  'a crash in the recovery from another crash gives different data, with healthy disks: seed %s',
+  async (seed) => {
+    const subject = guaranteeSearch({ story: storyOf({}), verbs: ['kill', 'partition'], seed });
+    const tally = await inThisThread(subject, { seed, first: 0, runs: subject.listed?.plannedRuns ?? 0 });
+    expect(counterexamplesToShow(tally).map(({ broken }) => broken)).toContainEqual({
+      name: 'different-data',
+      faults: 2,
+      needsFailingDisk: false,
+    });
+  },
+);
+
 it('the harm of an accepted bug stays in its row', async () => {
   const { lost } = await singleFaults({ ...OF_DISKS, seed: 'a', accept: ['all'] });
   expect(lost).toEqual([{ name: 'lost-write', faults: 2, needsFailingDisk: true, excuse: 'accepted' }]);

@@ -1,5 +1,6 @@
 /** The cause and the remedy in a row of the table of guarantees, from written stories. */
 import { describe, expect, it } from 'vitest';
+import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { playStory } from '../../../scenarios/run/play.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
@@ -11,15 +12,15 @@ import { groupOf } from '../../../search/tally.ts';
 import { storyOf } from '../../search/guarantees/storyOf.ts';
 import { given } from '../../support/given.ts';
 
-describe('the cause of a lost write', () => {
+describe('the cause of a harm', () => {
   const WRITE = '{ at: 10s, write: { path: /x, value: "1" } }';
 
   /** @param kept - So many steps are the user's. */
-  function examined(story: Scenario, kept: number) {
+  function examined(story: Scenario, kept: number, harm: HarmName = 'lost-write') {
     const resolved = resolveScenario(story);
     const failure = given(playStory(resolved).failure);
     const found: Found = {
-      group: groupOf({ index: 0, failure, harm: 'lost-write' }),
+      group: groupOf({ index: 0, failure, harm }),
       drawn: { story, kept },
       shrunk: {
         story,
@@ -31,7 +32,7 @@ describe('the cause of a lost write', () => {
       },
       story,
       stopped: null,
-      examined: { ...inquire(resolved, failure, { harm: 'lost-write' }), exhibit: { story, failure } },
+      examined: { ...inquire(resolved, failure, { harm }), exhibit: { story, failure } },
     };
     const asking = {
       plan: { seed: '1', first: 0, runs: 1 },
@@ -40,7 +41,7 @@ describe('the cause of a lost write', () => {
     return {
       broken: brokenBy(found)[0],
       faults: faultsOf(found.drawn).faultsText.en,
-      cause: causeOf(found, 'lost-write', asking),
+      cause: causeOf(found, harm, asking),
     };
   }
 
@@ -59,6 +60,18 @@ describe('the cause of a lost write', () => {
     expect(examined(storyOf('servers: 3', [...own, ...added]), 4)).toMatchObject({
       faults: 'crash ×2',
       cause: { kind: 'step', text: { en: 'your step 3 (loseDisk)' }, isExplained: true },
+    });
+  });
+
+  it('is that step for each harm of the run, also for one that a fix would prevent', () => {
+    const own = ['{ at: 20s, kill: 2 }', '{ at: 21s, loseDisk: 2 }', '{ at: 25s, start: 2 }'];
+    const added = [
+      '{ after: stateChanged by 3 with to LEADING, cut: [1, 3], for: 20s }',
+      '{ at: 10s, write: { through: 3, path: /x, value: "1", count: 2 } }',
+    ];
+    const story = storyOf('servers: 3, tickTime: 1000, release: 3.8.0', [...own, ...added]);
+    expect(examined(story, 4, 'different-data').cause).toMatchObject({
+      text: { en: 'your step 3 (loseDisk)' },
     });
   });
 

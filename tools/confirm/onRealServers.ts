@@ -16,12 +16,14 @@ type Result = 'confirmed' | 'differs' | 'cannot be played' | 'not confirmed';
 export function onRealServers(
   path: string,
   harm: string,
-  { real, release }: Readonly<{ real: string; release: string }>,
+  { real, release, timeoutMs }: Readonly<{ real: string; release: string; timeoutMs?: number }>,
 ): { readonly result: Result; readonly text: string } {
   const words = ['conform', path, '--real', real, '--release', release, '--json', '--lang', 'en'];
-  const { stdout, stderr } = spawnSync(process.execPath, ['dist/bin/main.cjs', ...words], {
+  const { stdout, stderr, error } = spawnSync(process.execPath, ['dist/bin/main.cjs', ...words], {
     encoding: 'utf8',
+    timeout: timeoutMs,
   });
+  if (error !== undefined) return { result: 'not confirmed', text: error.message };
   const [played] =
     stdout === '' ? [] : (JSON.parse(stdout) as { readonly stories: readonly Played[] }).stories;
   if (played === undefined) throw new Error(`${path}: ${stderr}`);

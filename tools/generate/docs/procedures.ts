@@ -11,7 +11,7 @@ import { readCapsule } from '../../../search/capsule/read.ts';
 import type { GuaranteeFields } from '../../../cli/output/report/guarantees.ts';
 import { isClientGuarantee } from '../../../search/guarantees/guarantee.ts';
 import { DEBIAN_JAR, onRealServers } from '../../confirm/onRealServers.ts';
-import { type Harm, proceduresPage, type Searched, SET_ASIDE } from './proceduresPage.ts';
+import { type Harm, proceduresPage, REAL_MINUTES, type Searched, SET_ASIDE } from './proceduresPage.ts';
 
 const PAGE = 'docs/reference/procedures.md';
 const FOLDER = 'docs/examples/procedures';
@@ -56,7 +56,7 @@ function zablab(...words: readonly string[]): unknown {
 
 const storyPath = (name: string, harm: string): string => `${FOLDER}/found/${name}-${harm}.yaml`;
 const onDebian = (path: string, harm: string): string =>
-  onRealServers(path, harm, { real: DEBIAN_JAR, release: '3.8.0' }).result;
+  onRealServers(path, harm, { real: DEBIAN_JAR, release: '3.8.0', timeoutMs: 60_000 * REAL_MINUTES }).result;
 
 const readResults = () => JSON.parse(readFileSync(RESULTS, 'utf8')) as Record<string, Searched>;
 

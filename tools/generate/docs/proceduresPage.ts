@@ -4,6 +4,8 @@ import type { Tried } from '../../../search/subject.ts';
 import { table } from './markdown.ts';
 
 export const SET_ASIDE = 'ZOOKEEPER-1549,ZOOKEEPER-4882,deleted-log-stays-open';
+/** Real servers take far longer for a story in which they retry without a pause. */
+export const REAL_MINUTES = 3;
 
 export interface Harm {
   readonly name: string;
@@ -65,7 +67,7 @@ Each section has the harms from the [table of guarantees](fuzzing.md#the-table-o
 - The real servers were those of Debian's ZooKeeper 3.8.0, under [\`conform --real\`](../guides/real.md). No other release was tried for this page.
   "Confirmed" means that they showed the harm themselves. "Cannot be played" means that \`conform\` [does not support the story](real.md#stories-that-cannot-run-on-real-servers), as with two releases or more than 200,000 events.
   "Not confirmed" means that they did not show it. The story may do no such harm in the model of 3.8.0, the leader that lacks a write may step down before the data is read,
-  or a server may retry without a pause, so that the story cannot be played to its end.
+  or a server may retry without a pause, so that the story does not end within ${REAL_MINUTES} minutes.
 
 ${procedures.map(sectionOf).join('\n\n')}
 `;

@@ -1,5 +1,6 @@
 /** The package as those who install it see it: typed entries, under settings that are not ours. */
 import { expect, it } from 'vitest';
+import { slowCase } from '../../support/amount.ts';
 import { consumerOf } from '../../support/consumer.ts';
 
 const consumer = `
@@ -18,7 +19,7 @@ export const options = { story, claim: always(({ servers }: EnsembleView) => ser
 const { leader } = runScenario(resolveScenario(story));
 const four = anyStory({ servers: [4, 4], variants: ['half-is-a-quorum'] });
 const holds = fc.property(four, (one) => breachOf(one) === null);
-const failed = await fc.assert(holds, { numRuns: 100, seed: 1 }).then(() => false, () => true);
+const failed = await (async () => fc.assert(holds, { numRuns: 100, seed: 1 }))().then(() => false, () => true);
 console.log(JSON.stringify([leader, typeof readStory, typeof World, hasBug('ZOOKEEPER-2872', '3.6.3'), failed]));
 `;
 
@@ -77,6 +78,16 @@ it('its entries compile under plain strict settings, library checks included, ru
     expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, 'function', 'function', false, true]);
     expect(project.run('required.cjs').stdout).toMatch(/^fresh-five function\n.*did you mean "name"/);
     expect(project.run('shared.js').stdout).toBe('true true true true true true\n');
+  } finally {
+    project.remove();
+  }
+});
+
+slowCase('its arbitraries also compile and run with fast-check 4, the oldest that it accepts', () => {
+  const project = consumerOf({ 'use.ts': consumer }, undefined, 'fast-check-4');
+  try {
+    expect(project.mistakes).toBe('');
+    expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, 'function', 'function', false, true]);
   } finally {
     project.remove();
   }

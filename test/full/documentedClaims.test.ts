@@ -143,14 +143,11 @@ it.each<[string, Change]>([
   for (const options of optionsOf(name)) expect(await outcomeOf(name, options, change)).toBe('passed');
 });
 
-it('the guide and the README copy their claims from the showcase', () => {
+it('the guide copies its claims from the showcase', () => {
   const bare = (path: string): string => readFileSync(path, 'utf8').replaceAll(/[\s,]/g, '');
   const guide = /(?<=const(?:onQuorumOfDisks|agreement)=).*?\}\)\)?;(?=const[a-z]+=always|inv)/g;
-  const copied = [
-    ...(bare('docs/guides/invariants.md').match(guide) ?? []),
-    ...(bare('README.md').match(/(?<=claim:)always.*?\}\)\)/g) ?? []),
-  ];
-  expect(copied.map((claim) => bare('test/invariants.test.ts').includes(claim))).toEqual([true, true, true]);
+  const copied = bare('docs/guides/invariants.md').match(guide) ?? [];
+  expect(copied.map((claim) => bare('test/invariants.test.ts').includes(claim))).toEqual([true, true]);
 });
 
 it('some run truncates a log', async () => {

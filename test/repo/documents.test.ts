@@ -146,8 +146,8 @@ it('all Markdown together has at most 150,000 words', () => {
   expect(documents.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(150_000);
 });
 
-it('the README has at most 1,199 words', () => {
-  expect(wordsOf('README.md')).toBeLessThanOrEqual(1_199);
+it('the README has at most 850 words', () => {
+  expect(wordsOf('README.md')).toBeLessThanOrEqual(850);
 });
 
 it.each(pagesIn('reference'))('no table cell of %s has more than 50 words', (page) => {

@@ -131,7 +131,7 @@ it('the real bug is the story of the tutorial, with the command of the README', 
   );
   const { replay, motions, text } = played(figure);
   expect(text).toBe(played(`file=${storyToLink(story)}${figure.slice(figure.indexOf('&from='))}`).text);
-  expect(readme).toContain(`npx ${command}\n`);
+  expect(readme).toContain(`\`npx ${command}\``);
   expect(motions.filter(({ to }) => hasOutageAt(replay, to))).toEqual([]);
 });
 

@@ -1,61 +1,43 @@
 /** What the README and the manual show is what the program does. */
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { documentsWithOutput, withOutput, withoutRows } from '../../../tools/generate/docs/shownOutput.ts';
-import { folderWith, zablab } from '../../cli/terminal.ts';
-import { expectExcerpt } from '../../docs/tutorial.ts';
+import { describe, expect, it } from 'vitest';
+import { documentsWithOutput, withOutput } from '../../../tools/generate/docs/shownOutput.ts';
+import { codeOf } from '../../docs/codeOf.ts';
 import { isFull } from '../../support/amount.ts';
 
 it.each(documentsWithOutput)('%s shows what the program prints (npm run docs writes it again)', (name) => {
   const text = readFileSync(name, 'utf8');
   expect(text).toContain('<!-- prints');
-  // A search takes about 20 CPU s, so CI only plays the story of its report.
+  // A search takes about 20 CPU s, so CI leaves it out.
   expect(withOutput(text, (command) => isFull || !command.startsWith('fuzz '))).toBe(text);
 });
 
-it('a shortened output has one gap for neighbouring rows, and keeps a row that a gap is in', () => {
-  const output = ['why  a', '     ← b', '       c', '     ← d', '     e', 'bug  f', '       g', '', '  h'];
-  expect(withoutRows(output.join('\n'), ['←', 'bug'])).toBe('why  a\n…\n     e\n…\n\n  h');
+describe.each(['README.md', 'docs/zh-CN/README.md'])('%s', (page) => {
+  const text = readFileSync(page, 'utf8');
+
+  it('shows the output of each command that it types', () => {
+    const typed = [...text.matchAll(/`npx (zablab .*?)`/g)].map(([, command]) => command);
+    const shown = [...text.matchAll(/^<!-- prints .*?: (.*?)(?: --lang zh-CN)? -->$/gm)];
+    expect(shown.map(([, command]) => command)).toEqual(typed);
+    expect(readFileSync('docs/tutorials/split-brain.md', 'utf8')).toContain(
+      `\n${typed.at(-1)}    # exits with 1\n`,
+    );
+  });
+
+  it('has the same invariant as the English page', () => {
+    expect(codeOf(page, 'js')).toBe(codeOf('README.md', 'js'));
+  });
 });
 
-describe('the README', () => {
-  const blocks = [...readFileSync('README.md', 'utf8').matchAll(/```(?:text|js)\n([^]*?)```/g)].map(
-    ([, text = '']) => text,
-  );
-  const blockWith = (words: string): string => blocks.find((text) => text.includes(words)) ?? '';
-
-  async function typed(files: Record<string, string>, ...words: string[]) {
-    const folder = folderWith(files);
-    onTestFinished(() => folder.remove());
-    const { code, out } = await zablab(words, { directory: folder.path });
-    return { code, out: out.replaceAll(/\s+/g, ' ') };
-  }
-
-  it('has the search that the tutorial types', () => {
-    const [, search] = /^npx (zablab fuzz .*--find .*)/m.exec(readFileSync('README.md', 'utf8')) ?? [];
-    expect(readFileSync('docs/tutorials/split-brain.md', 'utf8')).toContain(
-      `\n${search}    # exits with 1\n`,
-    );
-  });
-
-  it('shows the report of that search', () => {
-    expect(readFileSync('README.md', 'utf8')).toMatch(
-      /^npx (zablab fuzz .*)$[^]*^<!-- prints without .*: \1 -->$/m,
-    );
-  });
-
-  it('has a story with the harms and the bug that it shows', async () => {
-    const [, report = '', story = ''] = blockWith('Split brain').split('\n\n');
-    const { code, out } = await typed({ 'pasted.yaml': story }, 'run', 'pasted.yaml');
-    expect(code).toBe(1);
-    // Only a search prints the answers.
-    expectExcerpt('README.md', report.replace(/^ *your steps: [^]*/m, ''), out);
-  });
-
-  it('has an invariant that holds', async () => {
-    const files = { 'durable.mjs': blockWith('export default') };
-    const { code, out } = await typed(files, 'check', '.', '--no-built-in', '--fuzz', '200');
-    expect(code).toBe(0);
-    expectExcerpt('README.md', blockWith('held in').replace('✓ ci/', ''), out);
-  });
+it('the invariant of the README holds, and fails on servers that acknowledge before they sync', () => {
+  const run = (script: string) =>
+    spawnSync(process.execPath, ['--test-reporter=spec', '--input-type=module', '-e', script], {
+      encoding: 'utf8',
+    });
+  const script = codeOf('README.md', 'js');
+  const { status, stdout } = run(script);
+  expect([status, stdout]).toEqual([0, expect.stringContaining(codeOf('README.md', 'text', 4).trim())]);
+  const canary = script.replace('] }),', "], variants: ['ack-before-sync'] }),\n  violated: true,");
+  expect([canary === script, run(canary).status]).toEqual([false, 0]);
 });

@@ -1,12 +1,11 @@
 /**
  * The output that the documents show. A comment above a block names its command:
  * `<!-- prints: zablab run fresh-five -->`, for a part `<!-- prints from 2.0 s to 2.2 s: zablab run fresh-five -->`
- * or `<!-- prints its summary: zablab run -->`. `<!-- prints without blame, view: zablab fuzz grow-at-once -->` puts `…` in place of
- * the rows that begin with these words.
+ * or, with a name from `PARTS`, `<!-- prints its summary: zablab run -->`.
  * `node tools/generate/docs/shownOutput.ts` writes all of these blocks again.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -20,14 +19,17 @@ export const documentsWithOutput: readonly string[] = [
 ].filter((page) => page.endsWith('.md') && readFileSync(page, 'utf8').includes('<!-- prints'));
 
 const block =
-  /<!-- prints(?: from ([\d.]+) s to ([\d.]+) s|( its summary)| without (.*?))?: zablab (.*?) -->\n```text\n[^]*?```/g;
+  /<!-- prints(?: from ([\d.]+) s to ([\d.]+) s| its (\w+))?: zablab (.*?) -->\n```text\n[^]*?```/g;
 
-/** @returns What the built program prints in a terminal of 80 columns without colours. */
-function outputOf(command: string): string {
-  const env = { ...process.env, COLUMNS: '80', NO_COLOR: '1', LC_ALL: 'C' };
+const EXAMPLE = 'docs/examples/zoo.cfg';
+
+/** @returns What the built program prints in a terminal without colours. */
+function outputOf(command: string, columns: number): string {
+  const env = { ...process.env, COLUMNS: String(columns), NO_COLOR: '1', LC_ALL: 'C' };
   const words = [...command.matchAll(/"(.*?)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
   // A search saves its failure in the working folder.
   const cwd = mkdtempSync(join(tmpdir(), 'zablab-shown-'));
+  cpSync(EXAMPLE, join(cwd, EXAMPLE));
   const run = spawnSync(process.execPath, [resolve('dist/bin/main.cjs'), ...words], {
     encoding: 'utf8',
     env,
@@ -50,20 +52,13 @@ function linesBetween(output: string, from: number, to: number): string {
     .join('\n');
 }
 
-/** The label of a row ends at two spaces or a colon, that of a heading at its first dot, and an arrow is a label by itself. */
-const AFTER_LABEL = / {2}| ·|[:：]|(?<=^←) /;
-
-/** A row is a line with all lines below it that are indented further. */
-export function withoutRows(output: string, labels: readonly string[]): string {
-  let depth = Infinity;
-  const lines = output.split('\n').flatMap((line) => {
-    const indent = line.search(/\S/);
-    if (indent > depth) return [];
-    depth = labels.includes(line.trim().split(AFTER_LABEL)[0] ?? '') ? indent : Infinity;
-    return depth === Infinity ? line : '…';
-  });
-  return lines.filter((line, at) => line !== '…' || lines[at - 1] !== '…').join('\n');
-}
+const PARTS: Readonly<Record<string, (output: string) => string | undefined>> = {
+  summary: (output) => /^leader {2}.*?(?=\ndigest )/ms.exec(output)?.[0],
+  /** The first harm of a report. */
+  harm: (output) => /^✗ .*(?:\n {2}.*)*/m.exec(output)?.[0],
+  /** The table of guarantees, without the commands that explain its rows. */
+  table: (output) => /^ {2}\S.*\n[✓✗] .*(?:\n.+)*/m.exec(output)?.[0].replaceAll(/\n +zablab .*/g, ''),
+};
 
 /**
  * @param isTyped - The blocks of other commands stay as they are.
@@ -71,12 +66,12 @@ export function withoutRows(output: string, labels: readonly string[]): string {
  */
 export function withOutput(document: string, isTyped: (command: string) => boolean = () => true): string {
   return document.replace(block, (shown: string, ...groups: readonly (string | undefined)[]) => {
-    const [from, to, summary, without, command = ''] = groups;
+    const [from, to, name, command = ''] = groups;
     if (!isTyped(command)) return shown;
-    const whole = outputOf(command);
-    const part = summary === undefined ? whole : (/^leader {2}.*?(?=\ndigest )/ms.exec(whole)?.[0] ?? '');
-    const timed = from === undefined ? part : linesBetween(whole, Number(from), Number(to));
-    const text = without === undefined ? timed : withoutRows(whole, without.split(', '));
+    const whole = outputOf(command, name === 'table' ? 100 : 80);
+    const part = name === undefined ? whole : PARTS[name]?.(whole);
+    if (part === undefined) throw new Error(`zablab ${command} prints no ${name}`);
+    const text = from === undefined ? part : linesBetween(part, Number(from), Number(to));
     return `${shown.slice(0, shown.indexOf('\n'))}\n\`\`\`text\n${text}\n\`\`\``;
   });
 }

@@ -43,6 +43,8 @@ interface State extends Path {
 }
 
 export const LEVELS_MAX = 4;
+/** The search from orphans has fewer events to share. */
+const ORPHAN_LEVELS = 3;
 export const EVENTS_OF_RUN = 10_000;
 /** Of one level. Bounds the memory. */
 const STATES_MAX = 300;
@@ -162,14 +164,18 @@ export class LevelSearch {
     return outage;
   }
 
+  private get levels(): number {
+    return this.aim === 'different-data' ? ORPHAN_LEVELS : LEVELS_MAX;
+  }
+
   private get levelsLeft(): number {
-    return Math.min(this.frame.maxFaults ?? LEVELS_MAX, LEVELS_MAX) - this.level;
+    return Math.min(this.frame.maxFaults ?? Infinity, this.levels) - this.level;
   }
 
   /** Each level gets an equal share of the runs, and the last one all that are left. @returns How many tries it has. */
   private beginLevel(): number {
     const { levelsLeft } = this;
-    this.lastEvent = levelsLeft > 1 ? ((this.level + 1) * this.eventsMax) / LEVELS_MAX : Infinity;
+    this.lastEvent = levelsLeft > 1 ? ((this.level + 1) * this.eventsMax) / this.levels : Infinity;
     this.tries = disksLast(inTurns(this.triesFrom(this.bestStates()), ({ kind }) => kind)).reverse();
     const endEvent = Math.min(this.lastEvent, this.eventsMax);
     this.disksFromEvent = this.events + (1 - SHARE_OF_DISKS) * (endEvent - this.events);

@@ -7,6 +7,7 @@ import { hasQuorums, lastOn, type Standing, standingOf, votes } from '../guided/
 import { counterOf, epochOf, type ZabStored, type Zxid } from '../../model/index.ts';
 import { answersIn } from '../../scenarios/run/harm/lostWrite.ts';
 import { isInSnapshot } from '../../model/properties/committedOnDisks.ts';
+import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Frame } from '../added/frame.ts';
 import { actionIn } from '../../scenarios/story/parts.ts';
@@ -53,12 +54,17 @@ const lacks = (disk: Disk<unknown>, zxid: Zxid): boolean =>
  */
 export function orphanDepth({ run }: Branch, { all }: Look): number {
   const states = run.world.states();
-  const depths = all.map(({ id, applied }) => {
+  // With `forceSync=no` nothing is synced, but a crash keeps what was written.
+  const writtenBy = (id: ProcessId): Disk<unknown> => {
     const disk = states.diskOf(id);
+    return serverAt(states, id)?.config.forceSync === false ? { ...disk, durable: disk.contents } : disk;
+  };
+  const depths = all.map(({ id, applied }) => {
+    const disk = writtenBy(id);
     const last = (disk as Disk<ZabStored>).durable.log.last();
     if (typeof last !== 'object' || last.type !== 'stored' || last.record.txn.type !== 'set') return 0;
     const { zxid } = last.record;
-    if (all.some((other) => other.id !== id && hasLogged(states.diskOf(other.id), zxid))) return 0;
+    if (all.some((other) => other.id !== id && hasLogged(writtenBy(other.id), zxid))) return 0;
     return applied !== zxid && applied !== 0 ? 1 : isInSnapshot(disk, zxid) ? 3 : 2;
   });
   return Math.max(...depths);

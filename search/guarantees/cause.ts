@@ -49,16 +49,19 @@ export function causeOf(found: Found, name: GuaranteeName | null, asking: Asking
   const isOfFiles = cause.kind === 'key' && ofDiagnosis !== undefined;
   return {
     ...cause,
-    remedy: (isOfFiles ? null : precautionFor(failure, name, asking)) ?? ofDiagnosis ?? null,
+    remedy: (isOfFiles ? null : precautionFor(failure, name, asking, cause)) ?? ofDiagnosis ?? null,
   };
 }
+
+const hasUnfixed = (bugs: readonly string[]): boolean =>
+  bugs.some((bug) => hasBug(bug, LAST_CHECKED) === true);
 
 function bugCause({ mistake, exhibit }: Examined): Cause | null {
   if (mistake === null) return null;
   if (mistake.known === null)
     return causeWith('bug', guaranteeWords('injected', { bugs: mistake.switchedOn }), { isExplained: false });
   const bugs = mistake.known.names;
-  const isOpen = bugs.some((bug) => hasBug(bug, LAST_CHECKED) === true);
+  const isOpen = hasUnfixed(bugs);
   const fixedIn = isOpen ? null : nextFixing(bugs, releaseMeant(exhibit.story.ensemble.release));
   return causeWith('bug', guaranteeWords('bug', { bugs, isOpen, fixedIn }), { bugs });
 }
@@ -118,12 +121,19 @@ function decisiveStep({ story, drawn: { kept } }: ExaminedFailure, harm: HarmNam
   return (needless === -1 ? disturbing.at(-1) : disturbing[needless - 1]) ?? -1;
 }
 
-function precautionFor(failure: ExaminedFailure, harm: HarmName, { plan, options }: Asking): Cause['remedy'] {
+function precautionFor(
+  failure: ExaminedFailure,
+  harm: HarmName,
+  { plan, options }: Asking,
+  { bugs }: Cause,
+): Cause['remedy'] {
   if (failure.shrunk === null) return null;
   const searching = { plan, options, play: () => Promise.resolve(null) };
   const answer = new OtherSearches(failure, harm, searching)
     .briefAnswers()
     .find(({ about }) => about === 'precaution');
   const helping = answer?.about === 'precaution' && answer.change !== null ? answer.tried.at(-1) : undefined;
-  return helping === undefined ? null : guaranteeWords('remedy', helping);
+  // A later release may pass these faults through another fix, and still has the unfixed bug.
+  const isInVain = helping?.kind === 'release' && hasUnfixed(bugs);
+  return helping === undefined || isInVain ? null : guaranteeWords('remedy', helping);
 }

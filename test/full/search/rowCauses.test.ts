@@ -75,6 +75,18 @@ describe('the cause of a harm', () => {
     });
   });
 
+  it('has no upgrade as its remedy if one of its bugs is not fixed', () => {
+    const story = storyOf('servers: 3, tickTime: 1000, release: 3.5.9', [
+      '{ at: 10s, write: { through: 3, path: /x, value: "1" } }',
+      '{ after: logSynced with zxid 1.2, powerOff: [1, 2, 3], for: 5s }',
+      '{ after: newLeaderAckSent by 2 with epoch 2, partition: [[3], [1, 2]], for: 35s }',
+    ]);
+    expect(examined(story, 1, 'different-data').cause).toMatchObject({
+      bugs: ['ZOOKEEPER-3911', 'ZOOKEEPER-1549'],
+      remedy: null,
+    });
+  });
+
   it('is a bug of the release, if a fix prevents it', () => {
     const story = storyOf('servers: 3, release: 3.9.5', [
       '{ at: 10s, write: { through: 3, path: /x, value: "1", session: kept } }',

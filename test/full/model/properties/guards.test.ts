@@ -54,7 +54,11 @@ it('the stories pass without a mistake', () => {
 });
 
 it.each(all.filter(({ guard }) => guard === 'throws'))('$name', ({ name, story }) => {
-  expect(() => violationsIn(story, name)).toThrow(/./);
+  switched.on = name;
+  expect(built.playStory(built.resolveScenario(story), { eventsMax: 4_000 }).failure).toMatchObject({
+    property: 'no assertion fails',
+    message: expect.stringContaining('TypeError') as string,
+  });
 });
 
 it.each(all.filter(({ guard }) => guard !== 'throws'))('$name', ({ name, guard, story }) => {

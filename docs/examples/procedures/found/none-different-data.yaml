@@ -1,11 +1,8 @@
 zablab: 3
 ensemble: { servers: 3 }
-seed: "2"
 steps:
   - { at: 0s, start: all }
-  - { at: 30s, write: { through: 1, path: /x, value: "1" } }  # added
-  - { at: 40s, failDisk: 3, failures: 1, for: 45s }  # added
-  - { at: 40s, write: { through: 2, path: /x, value: 4 } }  # added
-  - { at: 60s, write: { through: 1, path: /step7, value: 3 } }  # added
-  - { at: 80s, restart: 3 }  # added
-until: 85s
+  - { at: 20s, write: { through: 3, path: /x, value: "1" } }  # added
+  - { after: logSynced with zxid 1.2, powerOff: [ 1, 2, 3 ], for: 10s }  # added
+  - { after: ackEpochSent by 2 with epoch 2, partition: [ [ 3 ], [ 1, 2 ] ], for: 65s }  # added
+until: 110s

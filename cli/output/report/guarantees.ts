@@ -111,13 +111,16 @@ export function noteTexts(table: GuaranteeTable, context: Context): readonly str
   const hasNone = rows.some(
     (row) => row.result === 'noneFound' || row.withHealthyDisks === null || row.fewest?.excuse,
   );
+  const hasRemedy = cells.some(({ remedy }) => remedy !== null);
   const bugs = bugsToAcceptIn(table);
   const option = unbroken(oneLine(`--accept ${bugs.join()}`));
   return [
     ...(hasNone ? [tableMessage('table.noProof')] : []),
     ...(cells.some(({ mark }) => mark === '·') ? [tableMessage('table.neutral')] : []),
-    ...(cells.some(({ remedy }) => remedy !== null) ? [tableMessage('table.remedies')] : []),
-    ...(bugs.length === 0 ? [] : [tableMessage('table.toAccept', { option, isReplaced: accept.length > 0 })]),
+    ...(hasRemedy ? [tableMessage('table.remedies')] : []),
+    ...(bugs.length === 0
+      ? []
+      : [tableMessage('table.toAccept', { option, isReplaced: accept.length > 0, hasRemedy })]),
   ].map((message) => context.text(message));
 }
 

@@ -59,7 +59,7 @@ export const chinese: Translation<typeof english> = {
   'table.neutral': () => '带 · 的行不算搜索失败。',
   'table.remedies': () => '每条对策都用该行的故障试过。采用之后请再搜索一次。',
   'table.toAccept': (p) =>
-    `要接受这些缺陷并继续寻找其他原因，请${p.isReplaced ? '改用' : '加上'} ${p.option}`,
+    `${p.hasRemedy ? '' : '没有找到针对 ZooKeeper 这些缺陷的对策。'}要接受这些缺陷并继续寻找其他原因，请${p.isReplaced ? '改用' : '加上'} ${p.option}`,
   'table.summary': (p) => `被打破：${p.broken.join('；')}`,
   'table.brief': (p) => `${p.name}（${p.faults} 个故障）`,
 };

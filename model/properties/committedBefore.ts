@@ -3,6 +3,7 @@
  * that ran alone writes. Clients have their answers to them, so no leader may lack them.
  */
 import type { ProcessId, ProcessStates } from '../../sim/index.ts';
+import { worldOf } from '../../sim/network/obstructions.ts';
 import type { Tree } from '../server/database/tree.ts';
 import { priorRecord } from '../server/initialDisk.ts';
 import { isQuorum } from './reference/quorums.ts';
@@ -15,7 +16,7 @@ import type { StoredRecord } from '../server/database/database.ts';
 export type CommittedBefore = readonly Zxid[];
 
 /**
- * @param process - The first server that starts: no disk has changed yet.
+ * @param process - The first server that starts. A fault may have changed a disk before that, so the logs are those of the story.
  * @param emptyDisks - `held`: what may have been committed, if each empty disk had it before it was replaced.
  */
 export function committedBefore(
@@ -25,12 +26,12 @@ export function committedBefore(
 ): CommittedBefore {
   const quorum = asServer(states.stateOf(process))?.config.quorum;
   if (quorum === undefined) return [];
+  const { actor } = worldOf(states).setting;
   const logs = quorum.voters.map((id) => ({
     id,
-    zxids: states
-      .diskOf(id)
-      .contents.log.toArray(0)
-      .map((stored) => (stored as StoredRecord).record.zxid),
+    zxids: (actor.initialDisk?.(id).log.toArray(0) ?? []).map(
+      (stored) => (stored as StoredRecord).record.zxid,
+    ),
   }));
   const alone = logs.flatMap(({ zxids }) => zxids.filter((zxid) => epochOf(zxid) === 0));
   const shared = logs

@@ -139,7 +139,9 @@ function carried(committed: Committed, server: ProcessId, holders: Decision, lat
   const unapplied = server === later.server ? unappliedBy(committed, later) : [];
   if (unapplied.length > 0) return unapplied;
   if (!has(past.after(server, lastRow), record)) {
-    if (!wasOnDisk(committed, server, acked.row.i, lastRow)) return notOnDisk(committed, acked, lastRow);
+    const wasGiven = commit.isBeforeRun === true && holders === commit;
+    if (!wasGiven && !wasOnDisk(committed, server, acked.row.i, lastRow))
+      return notOnDisk(committed, acked, lastRow);
     const hasDiskLied = (lastDiskFault(past, server, lastRow, ['revert'])?.i ?? 0) > acked.row.i;
     const stored = hasDiskLied ? [] : [held([server], stated('stored', { server, record }))];
     return leadingTo(stored, lost(committed, server, lastRow, holders));

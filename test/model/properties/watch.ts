@@ -282,6 +282,7 @@ export class Watch {
       workBoundUs: () => 2_000,
       isHindered: () => false,
       ...this.faults(),
+      ...{ setting: { actor: { initialDisk: (id: number) => this.diskOf(id).contents } } },
       underWayUntilUs: () => this.underWayUntilMs * 1_000,
       timersOf: () => [],
       diskOf: this.diskOf,

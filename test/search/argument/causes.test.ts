@@ -81,6 +81,14 @@ describe('blame', () => {
     ]);
   });
 
+  it('counts given data as answered if their disk is wiped before the first start', () => {
+    const { harms, argument } = inquiryOf(storyOf('wipedBeforeStart'));
+    expect(argument.flatMap(({ fails }) => fails ?? [])).toEqual(['disk']);
+    expect(harms?.map(({ text }) => text.en)).toEqual([
+      'Lost write: /1.5 = 1.5 was committed before the run, but leader 3 of epoch 2 has no /1.5',
+    ]);
+  });
+
   slowCase('stays the same when a story is shrunk', async () => {
     const [drawn, property] = [{ story: storyOf('givenLogs'), kept: 0 }, 'nothing answered is lost'];
     const limits = { attemptsMax: 2_000, stop: newStop(), sharedProgress: newSharedProgress() };

@@ -15,6 +15,10 @@ const folder = folderWith({
 ensemble: { servers: 3 }
 steps: [${start}, ${write}, { at: 2s, kill: all }, { at: 3s, loseDisk: [1, 2] }, { at: 4s, start: [1, 2] }]
 until: 6s`,
+  'stuck.yaml': `zablab: 3
+ensemble: { servers: 3, variants: [never-change-vote] }
+steps: [${start}]
+until: 20s`,
   'there.yaml': `zablab: 3
 ensemble: { servers: 3, variants: [epoch-not-in-zxid] }
 steps: [${start}, ${write}]`,
@@ -50,4 +54,10 @@ it('two leaders of one epoch that never led at once have lost data', async () =>
 it('a write that the leader has is not lost', async () => {
   const out = await typed('run there.yaml');
   expect([out.includes('none lost'), out.includes('Lost write')]).toEqual([true, false]);
+});
+
+it.each(['run', 'check'])('%s says once that the ensemble stays without a leader', async (command) => {
+  expect((await typed(`${command} stuck.yaml`)).match(/the ensemble stays without a leader/g)).toHaveLength(
+    1,
+  );
 });

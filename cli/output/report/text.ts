@@ -1,5 +1,6 @@
 /** The record as text: for a terminal, for the message of an error in a test, and inside the other formats. */
 import { badIn } from '../../../scenarios/run/account/account.ts';
+import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { shortBugText } from '../../../scenarios/text/bugs.ts';
 import { list } from '../../../scenarios/text/format.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -65,7 +66,7 @@ export function recordLines(
   );
   const isOnlyNamed = ({ kind, name, inquiry, run }: FailureRecord): boolean =>
     isReported && kind === 'property' && (inquiry ?? run) === undefined && bare.includes(name);
-  const rest = failures.slice(printed);
+  const rest = failures.slice(printed).filter((failure) => !isToldAsOutage(failure, failures));
   const named = failures.flatMap(({ alsoViolated = [] }) => alsoViolated);
   const others = rest.filter(isOnlyNamed).flatMap(({ name }) => (named.includes(name) ? [] : [name]));
   return [
@@ -80,6 +81,15 @@ export function recordLines(
     ...acceptLines(checked, layout, context),
   ];
 }
+
+/** Whether it only says that the ensemble stays without a leader, as the outage in another report does. */
+export const isToldAsOutage = (
+  { name, inquiry, run }: FailureRecord,
+  all: readonly FailureRecord[],
+): boolean =>
+  name === LEADERLESS &&
+  (inquiry ?? run) === undefined &&
+  all.some((other) => other.inquiry?.harms?.some((harm) => harm.name === 'outage'));
 
 /** Whether an earlier failure has the same cause. */
 export function isRepeat(

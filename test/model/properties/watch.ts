@@ -105,7 +105,8 @@ export class Watch {
 
   private faults(): object {
     const { inForce, network, processes, queue } = worldOf(this.world);
-    return { inForce, network, processes, queue, nowUs: this.nowMs * 1_000 };
+    const setting = { actor: { initialDisk: (id: number) => this.diskOf(id).contents } };
+    return { inForce, network, processes, queue, setting, nowUs: this.nowMs * 1_000 };
   }
 
   get deadlineMs(): number {
@@ -282,7 +283,6 @@ export class Watch {
       workBoundUs: () => 2_000,
       isHindered: () => false,
       ...this.faults(),
-      ...{ setting: { actor: { initialDisk: (id: number) => this.diskOf(id).contents } } },
       underWayUntilUs: () => this.underWayUntilMs * 1_000,
       timersOf: () => [],
       diskOf: this.diskOf,

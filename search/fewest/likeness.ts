@@ -86,11 +86,11 @@ export function lookAt({ root, run }: Branch, besides: (id: ProcessId) => string
   const all = root.cast.servers.map((id) => standingOf(states, id));
   const stored = ({ id }: Standing): number => lastOn(states.diskOf(id).durable);
   const answers = answersIn(run);
-  const answered = (
-    run.breachCount === 0 ? [] : answers.toArray(Math.max(0, answers.length - WRITES_MAX))
-  ).map(({ write }) => write.zxid);
-  const unstored = all.filter(({ id, logged }) =>
-    answered.some((zxid) => zxid <= logged && lacks(states.diskOf(id), zxid)),
+  const answered = answers.toArray(Math.max(0, answers.length - WRITES_MAX)).map(({ write }) => write.zxid);
+  // In a sound run, a slow disk may lack the last writes, but none in between.
+  const vouchedFor = (server: Standing): number => (run.breachCount === 0 ? stored(server) : server.logged);
+  const unstored = all.filter((server) =>
+    answered.some((zxid) => zxid <= vouchedFor(server) && lacks(states.diskOf(server.id), zxid)),
   );
   const marks = all.map((one) => {
     const onDisk = stored(one);

@@ -17,12 +17,13 @@ import { actionIn, stepOf, verbOf } from '../../scenarios/story/parts.ts';
 import type { Listed } from '../subject.ts';
 import { type Look, lookAt, rolesIn } from './likeness.ts';
 import { nextFaults } from './nextFaults.ts';
+import { rootsFrom } from './roots.ts';
 import {
   hasRecovered,
   isPastHelp,
+  keptIn,
   lastingMsFor,
   restUsOf,
-  ROOTS,
   SECOND_US,
   writeAtLeaders,
 } from './tries.ts';
@@ -63,8 +64,6 @@ interface Listeners {
 const RESTS = [0.3, 1.1, 2.3];
 /** A step that is due so soon gets a write before it, and a moment for faults. */
 const AHEAD_US = 2 * SECOND_US;
-/** A long story is played with fewer seeds. */
-const ROOT_EVENTS = 20_000;
 /** Servers may vote thousands of times while a fault lasts. With more events, they are in a loop. */
 const LOOP_EVENTS = 50_000;
 /** Of one kind, at a moment at which the servers are busy. */
@@ -119,9 +118,10 @@ export class SingleFaults {
     const ofHarms = harmNames.flatMap((harm) => [propertyOfHarm(harm), ruleAgainst[harm]]);
     const [only, kept] = [[...ofHarms, ...ABOUT_DATA], frame.story.steps.length];
     const beginning = { kept, expected: frame.expected, clients: 3, watchesHarms: true, limits: frame, only };
-    for (let root = 0; root < 2 || (root < ROOTS && root * frame.events < ROOT_EVENTS); root++) {
-      const from = startOf({ ...frame.story, seed: String(this.choices.below(1_000_000)) }, beginning);
-      const plain = { from, steps: [], name: '', isQuiet: root % 2 === 0 };
+    const start = (): Point =>
+      startOf({ ...frame.story, seed: String(this.choices.below(1_000_000)) }, beginning);
+    for (const root of rootsFrom(start, frame)) {
+      const plain = { ...root, steps: [], name: '' };
       const { run } = this.play(plain, new Map(), { note });
       const serving = servingServers(run.world.states());
       this.ownBreaches = Math.max(this.ownBreaches, run.breachCount);
@@ -280,10 +280,6 @@ export class SingleFaults {
       this.candidates.push({ from, steps, name: second + text + pace });
   }
 }
-
-/** With a session that is open already, a write is proposed even if the leader has just lost its quorum. */
-const keptIn = ({ root }: Pick<Point, 'root'>) =>
-  ({ client: root.clients[0] ?? 1, session: 'kept' }) as const;
 
 const distinct = (faults: readonly (readonly AuthoredAction[])[]) =>
   new Map(faults.filter(({ length }) => length > 0).map((steps) => [JSON.stringify(steps), steps]));

@@ -7,7 +7,7 @@ import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import type { AuthoredWrite } from '../../scenarios/story/authored/authoredStep.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Frame } from '../added/frame.ts';
-import type { Branch } from '../guided/branch.ts';
+import type { Branch, Point } from '../guided/branch.ts';
 import { MODE, standingOf } from '../guided/standing.ts';
 
 export const SECOND_US = 1_000_000;
@@ -35,6 +35,10 @@ export function hasRecovered({ root, run: { world }, overUs }: Branch): boolean 
 
 /** An outage that has outlasted its deadline leaves nothing to play. After another harm, a second one may follow. */
 export const isPastHelp = ({ run }: Branch): boolean => harmsIn(run).some(({ name }) => name === 'outage');
+
+/** With a session that is open already, a write is proposed even if the leader has just lost its quorum. */
+export const keptIn = ({ root }: Pick<Point, 'root'>) =>
+  ({ client: root.clients[0] ?? 1, session: 'kept' }) as const;
 
 /** Adds a write through each leader, if there are at least so many. @param more - Other keys of each write. */
 export function writeAtLeaders(

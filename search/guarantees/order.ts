@@ -34,7 +34,7 @@ const SHARE_OF_ORPHANS = 1 / 3;
 /** The default search ends after these. Coverage-guided runs come later. */
 const RANDOM_RUNS = 200;
 
-/** The list begins with the story without a fault, once for each seed. Run 0 has all of these. */
+/** The list begins with the story without a fault, once for each seed. Run 0 has the usual seeds. */
 function faultsBefore(run: number): number {
   let faults = run === 0 ? 0 : ROOTS;
   for (let earlier = 1; earlier < Math.min(run, FIRST_FULL_RUN); earlier++)

@@ -58,6 +58,14 @@ it.each(oneIn(3, ['a', 'b', 'c']))(
   },
 );
 
+it.each(oneIn(3, ['a', 'b', 'c']))(
+  'on 3.5.9, one power failure loses a write that a late server has got in a snapshot: seed %s',
+  async (seed) => {
+    const { lost } = await singleFaults({ story: storyOf({ release: '3.5.9' }), verbs: ['powerOff'], seed });
+    expect(lost).toEqual([{ name: 'lost-write', faults: 1, needsFailingDisk: false }]);
+  },
+);
+
 it('the harm of an accepted bug stays in its row', async () => {
   const { lost } = await singleFaults({ ...OF_DISKS, seed: 'a', accept: ['all'] });
   expect(lost).toEqual([{ name: 'lost-write', faults: 2, needsFailingDisk: true, excuse: 'accepted' }]);

@@ -23,18 +23,22 @@ const lateFullCollection = '--initial-old-space-size=200';
 /** Most loops have a turn for each server, so a copy of the first turn costs more to compile than it saves. */
 const noLoopPeeling = '--no-maglev-loop-peeling';
 
+/** Half of the CPU time of a few thousand short runs would go to the compiler. */
+const shortRuns = [
+  optimiseLater,
+  inlineLess,
+  noLoopPeeling,
+  noPretenuring,
+  smallHeap,
+  oneScavenger,
+  grownYoungGeneration,
+  lateFullCollection,
+] as const;
+
 const settings = {
-  /** Half of the CPU time of a few thousand short runs would go to the compiler. */
-  shortRuns: [
-    optimiseLater,
-    inlineLess,
-    noLoopPeeling,
-    noPretenuring,
-    smallHeap,
-    oneScavenger,
-    grownYoungGeneration,
-    lateFullCollection,
-  ],
+  shortRuns,
+  /** The search for a table keeps hundreds of runs, and so does the search for its remedies in another thread. Both must fit into 600 MB. */
+  keptRuns: [...shortRuns, '--heap-growing-percent=50', '--initial-old-space-size=120'],
   /** A short run and its replays are over before most compiled code would pay for itself. */
   shortRun: ['--invocation-count-for-maglev=4000', '--invocation-count-for-turbofan=60000', oneScavenger],
   longRun: [noPretenuring, smallHeap, oneScavenger, inlineLess],
@@ -42,8 +46,10 @@ const settings = {
   exploration: [noPretenuring],
 } as const satisfies Record<string, readonly string[]>;
 
+export type Work = keyof typeof settings;
+
 let isOwnProcess = false;
-const applied = new Set<keyof typeof settings>();
+const applied = new Set<Work>();
 
 /** Says that the process runs the command and nothing else. */
 export function claimProcess(): void {
@@ -51,7 +57,7 @@ export function claimProcess(): void {
 }
 
 /** Code that is loaded after this cannot use a cache that was made with other settings, so call it as late as possible. */
-export async function tuneEngine(work: keyof typeof settings): Promise<void> {
+export async function tuneEngine(work: Work): Promise<void> {
   if (!isOwnProcess || applied.has(work)) return;
   applied.add(work);
   const { setFlagsFromString } = await import('node:v8');

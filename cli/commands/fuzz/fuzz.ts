@@ -305,7 +305,7 @@ async function openPool(
     shown === null ? null : new ResultsFile(shown, { ...setting, positionOf, table: subject }, context.io);
   const pool =
     queue === null
-      ? startPool(setting.workers)
+      ? startPool(setting.workers, setting.listed === undefined ? 'shortRuns' : 'keptRuns')
       : await (await import('../../search/queue/queuePool.ts')).startQueuePool(
           queue,
           setting.workers,

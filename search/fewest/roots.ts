@@ -4,6 +4,7 @@ import { servingServers, writableLeader } from '../../scenarios/run/outages/serv
 import type { ProcessId } from '../../sim/index.ts';
 import type { Frame } from '../added/frame.ts';
 import { Branch, type Point } from '../guided/branch.ts';
+import { standingOf, votes } from '../guided/standing.ts';
 import { isPastHelp, keptIn, ROOTS, SECOND_US, writeAtLeaders } from './tries.ts';
 
 interface Root {
@@ -13,7 +14,8 @@ interface Root {
 
 interface Late {
   readonly from: Point;
-  readonly server: ProcessId;
+  /** The largest id of a late voter. 0: only observers are late. */
+  readonly voter: ProcessId;
 }
 
 /** A long story is played with fewer seeds. */
@@ -30,7 +32,7 @@ export function* rootsFrom(start: () => Point, frame: Frame): Generator<Root> {
   for (let seed = 0; seed < (best === null ? LATE_SEEDS.toFindAny : LATE_SEEDS.toFindBest); seed++) {
     const late = withLateServer(start(), frame);
     // The largest id wins the next election, with whatever its disk lacks.
-    if (late !== null && late.server > (best?.server ?? -Infinity)) best = late;
+    if (late !== null && late.voter > (best?.voter ?? -1)) best = late;
   }
   if (best !== null) yield { from: best.from, isQuiet: false };
 }
@@ -48,5 +50,9 @@ function withLateServer(from: Point, { events }: Frame): Late | null {
   const serving = servingServers(world.states());
   const late = from.root.cast.servers.filter((id) => world.isUp(id) && !serving.includes(id));
   if (late.length === 0 || answersIn(branch.run).length === 0) return null;
-  return { from: branch.point(), server: Math.max(...late) };
+  const lateVoters = late.filter((id) => {
+    const standing = standingOf(world.states(), id);
+    return votes(standing, standing.active);
+  });
+  return { from: branch.point(), voter: Math.max(0, ...lateVoters) };
 }

@@ -121,7 +121,9 @@ export class TransactionLogReader {
       return this.endBefore(bytes.subarray(end));
     }
     const type = view.getInt32(payload + TYPE_AT);
-    if (this.isTooLong()) this.damage ??= { kind: 'tooLarge', offset, bytes: length };
+    // A limit that is raised for the first large record may still be too low for a later one.
+    const isLargest = this.damage === null || (this.damage.kind === 'tooLarge' && this.damage.bytes < length);
+    if (this.isTooLong() && isLargest) this.damage = { kind: 'tooLarge', offset, bytes: length };
     if (!this.rules.types.has(type)) this.damage ??= { kind: 'type', offset, type };
     const zxid = longAt(view, payload + ZXID_AT);
     if (zxid <= this.snapshotZxid && CHANGING_TYPES.has(type)) this.changedZxid = zxid;

@@ -183,6 +183,13 @@ describe('the readers', () => {
     );
   });
 
+  it('name the largest record that is too large, so that one new limit is enough', () => {
+    const damageWith = (bytesMax: number) =>
+      inPieces(new TransactionLogReader({ ...rules, bytesMax }), log, log.length).damage;
+    const { bytes } = damageWith(40) as { bytes: number };
+    expect([damageWith(bytes - 1)?.kind, damageWith(bytes)]).toEqual(['tooLarge', null]);
+  });
+
   it('find nothing in random bytes', async () => {
     await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300, size: 'max' }), size, (bytes, pieceBytes) => {

@@ -28,7 +28,7 @@ export const leadershipUniqueness = {
   name: 'leadership uniqueness',
   mood: 'always',
   sentence:
-    'In each epoch, at most one server gets the promise of a quorum to follow it. Servers with different files do not take writes side by side.',
+    'In each epoch, at most one server gets the promise of a quorum to follow it. Without reconfigEnabled, servers with different lists of voters do not take writes side by side.',
   protects: 'once',
   harm: 'election',
   damage: (p) =>

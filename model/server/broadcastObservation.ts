@@ -89,7 +89,7 @@ export const broadcastEvents = {
   },
   logWriterDied: {
     description:
-      "The thread that writes a follower's log has died because the leader is gone. The transactions in its queue are never logged (ZOOKEEPER-4409).",
+      "The thread that writes a follower's log has died, because it sent an ACK on a connection that was closed. The transactions in its queue are never logged (ZOOKEEPER-4409).",
     fields: { zxid: transaction('the last transaction that the thread has logged') },
   },
   logUnreadable: {

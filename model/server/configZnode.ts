@@ -10,8 +10,8 @@ import type { Request } from '../znodes/requests/request.ts';
 import type { Server } from './server.ts';
 import type { Result } from '../znodes/tree/applyTransaction.ts';
 import type { DataTree } from '../znodes/tree/dataTree.ts';
-import { statOf } from '../znodes/tree/znode.ts';
-import { bytesOf } from '../znodes/wire/utf8.ts';
+import { statOf, type Znode } from '../znodes/tree/znode.ts';
+import { bytesOf, textOf } from '../znodes/wire/utf8.ts';
 import { CONFIG_PATH, membershipText } from '../configuration/membership.ts';
 import { setReconfig } from './roles/reconfigState.ts';
 
@@ -22,8 +22,13 @@ export function writeConfigZnode(self: Server): void {
   setReconfig(self, { znodeOver, znodeTimeMs: Math.floor(self.clockUs / 1_000) });
 }
 
+/** The parts of a server that decide which znodes it shows. */
+export type ZnodeHolder = Readonly<Pick<Server, 'config' | 'release' | 'reconfig'>> & {
+  readonly database: Readonly<Pick<Server['database'], 'tree'>>;
+};
+
 /** @returns The znodes of a server, with what it has written itself. */
-export function znodesAt({ database, config, release, reconfig }: Readonly<Server>): DataTree {
+export function znodesAt({ database, config, release, reconfig }: ZnodeHolder): DataTree {
   const tree = znodesOf(database.tree);
   const node = tree.nodes.get(CONFIG_PATH);
   if (node === undefined || node.mzxid !== reconfig.znodeOver) return tree;
@@ -45,6 +50,15 @@ function withoutConfig(tree: DataTree): DataTree {
 /** As `znodesAt`, and faster for a request that cannot tell the difference. */
 export const znodesFor = (self: Readonly<Server>, request: Request): DataTree =>
   namesConfig(request) ? znodesAt(self) : znodesOf(self.database.tree);
+
+export const znodeAt = (self: ZnodeHolder, path: string): Znode | undefined =>
+  (isAffected(path) ? znodesAt(self) : znodesOf(self.database.tree)).nodes.get(path);
+
+/** @returns Null if the znode does not exist, or has no data. */
+export const dataOf = (node: Znode | undefined): string | null =>
+  node === undefined || node.data === null ? null : textOf(node.data);
+
+export const dataAt = (self: ZnodeHolder, path: string): string | null => dataOf(znodeAt(self, path));
 
 const isAffected = (path: string): boolean => path === CONFIG_PATH || path === PARENT;
 

@@ -1,5 +1,12 @@
 /** A server, as a claim sees it. */
-import { containsQuorum, type LogRecord, readTree, znodesOf } from '../../model/index.ts';
+import {
+  containsQuorum,
+  dataOf,
+  type LogRecord,
+  znodeAt,
+  type ZnodeHolder,
+  znodesOf,
+} from '../../model/index.ts';
 import type { Tree } from '../../model/server/database/tree.ts';
 import { pathMistake } from '../../model/znodes/requests/path.ts';
 import { wrongArgument } from '../text/mistakes/wrongArgument.ts';
@@ -54,6 +61,7 @@ export class ServerView {
   readonly #epoch: number;
   readonly #zxid: number;
   readonly #tree: Tree | null;
+  readonly #holder: ZnodeHolder | null;
   readonly #details: Details;
   readonly #looks: Looks;
   readonly #setting: ViewSetting;
@@ -66,6 +74,12 @@ export class ServerView {
     this.#epoch = epochAt(states, id);
     this.#zxid = server?.database.lastProcessedZxid ?? 0;
     this.#tree = server?.database.tree ?? null;
+    this.#holder = server && {
+      database: { tree: server.database.tree },
+      config: server.config,
+      release: server.release,
+      reconfig: server.reconfig,
+    };
     this.#details = detailsOf(states, id, before === undefined ? {} : before.#details);
     this.#looks = setting.looks;
     this.#setting = setting;
@@ -149,32 +163,27 @@ export class ServerView {
 
   /** @returns The data of a znode as this server has it; null if it does not exist, or has no data. */
   read(path: string): string | null {
-    const tree = this.#treeFor('read', path);
-    return tree === null ? null : readTree(tree, path);
+    return dataOf(this.#znodeFor('read', path));
   }
 
   exists(path: string): boolean {
-    const tree = this.#treeFor('exists', path);
-    return tree !== null && znodesOf(tree).nodes.get(path) !== undefined;
+    return this.#znodeFor('exists', path) !== undefined;
   }
 
   /** @returns The sorted names of the children of a znode; null if it does not exist. */
   children(path: string): readonly string[] | null {
-    const tree = this.#treeFor('children', path);
-    const node = tree && znodesOf(tree).nodes.get(path);
+    const node = this.#znodeFor('children', path);
     return node ? this.#listOf(node.children.keys().toSorted()) : null;
   }
 
   /** @returns How often the data of a znode has been set; null if it does not exist. */
   version(path: string): number | null {
-    const tree = this.#treeFor('version', path);
-    return (tree && znodesOf(tree).nodes.get(path)?.version) ?? null;
+    return this.#znodeFor('version', path)?.version ?? null;
   }
 
   /** @returns The client whose session owns an ephemeral znode; null if there is no such znode, or it is not ephemeral. */
   owner(path: string): Client | null {
-    const tree = this.#treeFor('owner', path);
-    const lifetime = tree && znodesOf(tree).nodes.get(path)?.lifetime;
+    const lifetime = this.#znodeFor('owner', path)?.lifetime;
     return lifetime?.type === 'ephemeral' ? this.#setting.ownerOf(lifetime.session) : null;
   }
 
@@ -210,6 +219,7 @@ export class ServerView {
     const { tree, lastProcessedZxid } = server.database;
     return (
       view.#tree === tree &&
+      view.#holder?.config === server.config &&
       view.#zxid === lastProcessedZxid &&
       view.#mode === modeOf(server) &&
       view.#epoch === epochAt(states, view.id)
@@ -260,11 +270,11 @@ export class ServerView {
     this.#note({ ask, write }, ask === 'has' ? 'tree' : 'disk');
   }
 
-  #treeFor(ask: OfPath, path: string): Tree | null {
+  #znodeFor(ask: OfPath, path: string): ReturnType<typeof znodeAt> {
     if (typeof (path as unknown) !== 'string' || pathMistake(path) !== null)
       throw wrongArgument('', ask, "'/a' | '/a/b' | …", path);
     this.#note({ ask, path });
-    return this.#tree;
+    return this.#holder === null ? undefined : znodeAt(this.#holder, path);
   }
 
   #note(question: Question, part: keyof Followed = 'tree'): void {

@@ -5,7 +5,7 @@ import {
   isMember,
   isServing,
   pendingOf,
-  readTree,
+  dataAt,
   type Server,
 } from '../../model/index.ts';
 import { hasBadAddress } from '../../model/server/binding.ts';
@@ -40,7 +40,7 @@ export function hasConverged(run: ZabRun, { busyMs, core }: Settled): boolean {
   if (world.nowUs <= busyMs * 1_000) return false;
   const states = world.states();
   const alone = core.length === 1 ? serverAt(states, core[0] as ProcessId) : null;
-  if (alone?.role.kind === 'standalone') return readTree(alone.database.tree, FRESH) !== null;
+  if (alone?.role.kind === 'standalone') return dataAt(alone, FRESH) !== null;
   const leader = leaderOf(core, states);
   if (leader === null) return false;
   const running = core.filter((id) => serverAt(states, id) !== null);
@@ -126,7 +126,7 @@ function leaderOf(core: readonly ProcessId[], states: ZabStates): Readonly<Serve
 }
 
 function hasCaughtUp(server: Readonly<Server> | null, leader: ProcessId): boolean {
-  if (server === null || readTree(server.database.tree, FRESH) === null) return false;
+  if (server === null || dataAt(server, FRESH) === null) return false;
   const { role } = server;
   if (role.kind === 'leading') return server.id === leader;
   if (role.kind !== 'following' && role.kind !== 'observing') return false;

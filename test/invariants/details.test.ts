@@ -47,6 +47,14 @@ const onQuorum = always(({ servers, changed }) =>
   changed.every((one) => servers.some((by) => by.isQuorum(servers.filter((s) => s.hasOnDisk(one))))),
 );
 
+it('reads the members from /zookeeper/config, as a client does', () => {
+  const { servers } = endOf(storyOf([]));
+  expect(servers[0]?.read('/zookeeper/config')).toMatch(
+    /^server\.1=.*\nserver\.2=.*\nserver\.3=.*\nversion=/,
+  );
+  expect(endOf(storyOf([], { release: '3.4.14' })).servers[0]?.exists('/zookeeper/config')).toBe(false);
+});
+
 it('shows each server, also one that is down or has never run', () => {
   const { servers, committed, answered } = endOf(storyOf([write, { at: '2s', kill: 1 }], { spare: [4] }));
   expect(

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { given } from '../support/given.ts';
 import { recordOf } from '../../model/server/database/record.ts';
-import { emptyTree, readTree, withTransaction } from '../../model/server/database/tree.ts';
+import { dataOf } from '../../model/server/configZnode.ts';
+import { emptyTree, withTransaction, znodesOf } from '../../model/server/database/tree.ts';
 import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 import { resolveScenario, runScenario, type Scenario } from '../../api/index.ts';
 import { named, played, storyOf, write } from './playedAsReal.ts';
@@ -201,12 +202,12 @@ describe('a write on a server whose znodes differ from those of the leader', () 
   it('does not replace a znode that it is to create', () => {
     const kept = withTransaction(emptyTree(), record(1, 'old'));
     const tree = withTransaction(kept, record(2, 'new', creation));
-    expect([readTree(tree, '/x'), tree.hash]).toEqual(['old', kept.hash]);
+    expect([dataOf(znodesOf(tree).nodes.get('/x')), tree.hash]).toEqual(['old', kept.hash]);
   });
 
   it('does not create a znode that it is to set', () => {
     const set = { type: 'setData', path: '/x', data: 'new', version: 1 } as const;
-    expect(readTree(withTransaction(emptyTree(), record(2, 'new', set)), '/x')).toBeNull();
+    expect(znodesOf(withTransaction(emptyTree(), record(2, 'new', set))).nodes.get('/x')).toBeUndefined();
   });
 });
 

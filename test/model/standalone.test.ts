@@ -1,6 +1,6 @@
 /** A server alone: no election, no quorum; what it has on disk is committed. */
 import { describe, expect, it } from 'vitest';
-import { makeZxid, readTree, serverState, zxidAsPair } from '../../model/index.ts';
+import { dataAt, makeZxid, serverState, zxidAsPair } from '../../model/index.ts';
 import type { Operation } from '../../model/server/message.ts';
 import { ensemble, Talk } from './ensemble.ts';
 import { clientConnects, clientSays, repliesTo } from './roles.ts';
@@ -50,9 +50,9 @@ describe('a server alone', () => {
       operation: { type: 'set', path: '/x', value: '1' },
     });
     talk.takes('prep').takes('commit').takes('sync');
-    expect([talk.diskWork, readTree(talk.self.database.tree, '/x')]).toEqual([['append 0.2', 'sync'], null]);
+    expect([talk.diskWork, dataAt(talk.self, '/x')]).toEqual([['append 0.2', 'sync'], null]);
     expect(repliesTo(talk.diskDone().settles(), 1)).toEqual(['clientReply 0.2']);
-    expect(readTree(talk.self.database.tree, '/x')).toBe('1');
+    expect(dataAt(talk.self, '/x')).toBe('1');
   });
 
   it('answers reads and syncs after the writes of their session', () => {

@@ -1,6 +1,6 @@
 /**
  * The replicated state machine: the data tree, and the transactions of which it is made. What surrounds it
- * knows only `emptyTree`, `applyToTree`, `readTree` and `znodesOf`.
+ * knows only `emptyTree`, `applyToTree` and `znodesOf`.
  *
  * Source: `DataTree.processTxn`, `ZKDatabase`.
  */
@@ -140,12 +140,6 @@ export function withZnodes(tree: Tree, znodes: DataTree): Tree {
     hash: [hash[0] ^ before[0] ^ znodes.hash[0], hash[1] ^ before[1] ^ znodes.hash[1]],
     isLoaded: true,
   };
-}
-
-/** @returns The data of a znode as text; null if there is no such znode, or it has no data. */
-export function readTree(tree: Tree, path: string): string | null {
-  const data = znodesOf(tree).nodes.get(path)?.data ?? null;
-  return data === null ? null : textOf(data);
 }
 
 /** Puts an entry into the hash, or takes it out again: the two are the same operation. */

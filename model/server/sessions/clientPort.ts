@@ -14,7 +14,8 @@ import { onAsk, onOpenSession } from './port.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { clientsOf } from './clientList.ts';
 import { changeClient, dropClient, submit, takeSessionId, turnAway } from './connection.ts';
-import { readTree, znodesOf } from '../database/tree.ts';
+import { dataAt } from '../configZnode.ts';
+import { znodesOf } from '../database/tree.ts';
 import { isAllowed, permissions } from '../../znodes/requests/accessControl.ts';
 import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
 import { bytesOf } from '../../znodes/wire/utf8.ts';
@@ -98,10 +99,10 @@ export function reply(self: Server, { session, cxid, operation }: Request, out: 
   if (client === undefined) return;
   const { connection } = client;
   if (operation.type === 'createSession') return out.send(connection, { type: 'connectResponse', session });
-  const { tree, lastProcessedZxid: zxid } = self.database;
+  const { lastProcessedZxid: zxid } = self.database;
   const error = errorOf(self, operation);
   if (error !== 'OK') return out.send(connection, { type: 'clientReply', cxid, zxid, value: null, error });
-  const value = operation.type === 'get' ? readTree(tree, operation.path) : null;
+  const value = operation.type === 'get' ? dataAt(self, operation.path) : null;
   out.send(connection, { type: 'clientReply', cxid, zxid, value });
   if (operation.type === 'closeSession') dropClient(self, client, out);
 }

@@ -4,10 +4,10 @@ import {
   electedLeader,
   isMember,
   isVoter,
-  readTree,
+  dataAt,
   type Server,
   serverMode,
-  znodesOf,
+  znodeAt,
 } from '../../../model/index.ts';
 import type { ProcessId, PropertyVerdict } from '../../../sim/index.ts';
 import { type Chronicle, sessionOf } from '../chronicle.ts';
@@ -207,7 +207,7 @@ function followsLeader(id: ProcessId, states: ZabStates): boolean {
 /** What memory has, whether or not the server serves it to anybody. A server that is down has none. */
 function isValueMet({ path, is }: ExpectationOf<'value'>, id: ProcessId, states: ZabStates): boolean {
   const server = serverAt(states, id);
-  return server === null ? is === null : readTree(server.database.tree, path) === is;
+  return server === null ? is === null : dataAt(server, path) === is;
 }
 
 function isNodeMet(
@@ -216,7 +216,7 @@ function isNodeMet(
   states: ZabStates,
 ): boolean {
   const server = serverAt(states, id);
-  const node = server === null ? undefined : znodesOf(server.database.tree).nodes.get(path);
+  const node = server === null ? undefined : znodeAt(server, path);
   if (node === undefined) return server !== null && !exists;
   return (
     exists &&

@@ -1,5 +1,5 @@
 /** What was found instead of an expectation that is not met, in the sentences that expectations have. */
-import { electedLeader, readTree, serverMode, znodesOf } from '../../../model/index.ts';
+import { dataAt, electedLeader, serverMode, znodeAt } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { type Instant, longestOutageUs, notServing, serversMeant, sessionStateOf } from './expectation.ts';
 import { probeFailure } from './gates.ts';
@@ -137,7 +137,7 @@ function valueOf({ at, path, is }: ExpectationOf<'value'>, states: ZabStates): E
   for (const server of serversMeant(at, states)) {
     const running = serverAt(states, server);
     if (running === null) return modesOf([server], states);
-    const value = readTree(running.database.tree, path);
+    const value = dataAt(running, path);
     if (value === is) continue;
     return value === null
       ? { id: 'expect.noValue', params: { server, path } }
@@ -151,8 +151,8 @@ function nodeFound({ at, path }: ExpectationOf<'node'>, states: ZabStates): Expe
   for (const server of serversMeant(at, states)) {
     const running = serverAt(states, server);
     if (running === null) return modesOf([server], states);
-    const node = znodesOf(running.database.tree).nodes.get(path);
-    const found = { data: readTree(running.database.tree, path), version: node?.version ?? null };
+    const node = znodeAt(running, path);
+    const found = { data: dataAt(running, path), version: node?.version ?? null };
     const children = node?.children.keys() ?? null;
     return {
       id: 'expect.node',

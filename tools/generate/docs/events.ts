@@ -28,7 +28,7 @@ function described(meaning: string, type: FieldType): string {
 }
 
 const ABOUT_BY = {
-  client: ' For this event, `by` is the number of the client.',
+  client: ' For this event, `by` is the client.',
   none: ' This event belongs to no server, so it has no `by`.',
 };
 

@@ -4,7 +4,8 @@ import type { PropertyTranslations, VariantTranslations } from './translations.t
 export const properties = {
   'leadership uniqueness': {
     title: '领导者唯一',
-    sentence: '在一个纪元中，只有一台服务器能得到法定人数的跟随承诺。配置文件不同的服务器不会各自接受写入。',
+    sentence:
+      '在一个纪元中，只有一台服务器能得到法定人数的跟随承诺。未开启 reconfigEnabled 时，投票者列表不同的服务器不会各自接受写入。',
     damage: (p) => `服务器 {leaders} ${p.has('epoch') ? '都把纪元 {epoch} 当作自己的' : '都能各自接受写入'}`,
     consequence: '有两台服务器得到同一个纪元，或各自接受写入',
   },

@@ -150,6 +150,16 @@ it('the README has at most 850 words', () => {
   expect(wordsOf('README.md')).toBeLessThanOrEqual(850);
 });
 
+it('the READMEs count the new bugs of the page of open bugs, and those that real servers have shown', () => {
+  const rows =
+    readFileSync('docs/reference/open-bugs.md', 'utf8').match(/^\| [a-z]+(?:-[a-z]+)+ \|.*/gm) ?? [];
+  const confirmed = rows.filter((row) => !row.includes('not confirmed'));
+  for (const readme of ['README.md', 'docs/zh-CN/README.md']) {
+    const [line = ''] = readFileSync(readme, 'utf8').match(/.*open-bugs\.md.*/) ?? [];
+    expect(line.match(/\d+/g)?.map(Number), readme).toEqual([rows.length, confirmed.length]);
+  }
+});
+
 it.each(pagesIn('reference'))('no table cell of %s has more than 50 words', (page) => {
   const rows = readFileSync(page, 'utf8').match(/^ *\|.*/gm) ?? [];
   expect(rows.flatMap((row) => row.split(/(?<!\\)\|/)).filter((cell) => wordsIn(cell) > 50)).toEqual([]);

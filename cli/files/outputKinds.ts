@@ -22,10 +22,12 @@ const BYTES_READ = 16_000_000;
 const COMMENTS = { yaml: ['#', ''], markup: ['<!--', ' -->'] } as const;
 const MARK = /^(?:#|<!--) written by zablab: [\da-f]{8}\b/m;
 
+const hashOf = (text: string): string => hash('sha256', text.replaceAll('\r\n', '\n')).slice(0, 8);
+
 /** People edit an output, or merge it with others. So one that can have a comment ends with a hash of its text. */
 export function marked(text: string, syntax: keyof typeof COMMENTS): string {
   const [open, close] = COMMENTS[syntax];
-  return `${text}${open} written by zablab: ${hash('sha256', text.replaceAll('\r\n', '\n')).slice(0, 8)}${close}\n`;
+  return `${text}${open} written by zablab: ${hashOf(text)}${close}\n`;
 }
 
 const isUnchanged = (text: string): boolean => {
@@ -33,8 +35,12 @@ const isUnchanged = (text: string): boolean => {
   return text === marked(body, 'yaml') || text === marked(body, 'markup');
 };
 
-/** JSON has no comments, so a written story is known by its layout and its empty last line. */
-export const markedJson = (story: unknown): string => `${JSON.stringify(story, null, 2)}\n\n`;
+/** JSON has no comments, so the last line of a written story spells its hash in spaces and tabs. */
+export function markedJson(story: unknown): string {
+  const text = JSON.stringify(story, null, 2);
+  const bits = Number.parseInt(hashOf(text), 16).toString(2);
+  return `${text}\n${bits.replaceAll('0', ' ').replaceAll('1', '\t')}\n`;
+}
 
 /** People write stories, too, so zablab takes only a marked one for its own. */
 const isWrittenStory = (text: string): boolean =>

@@ -60,6 +60,10 @@ const usersFiles = {
   story: smallStory,
   'story in JSON': `${JSON.stringify({ zablab: 3, ensemble: { servers: 3 }, steps: [] }, null, 2)}\n`,
   'written story that was edited': marked(smallStory, 'yaml').replace('5s', '6s'),
+  'written JSON that was edited': markedJson({ zablab: 3, ensemble: { servers: 3 }, steps: [] }).replace(
+    's": 3',
+    's": 5',
+  ),
   'zoo.cfg': 'tickTime=2000\n',
   README: '# My project\n\n### zablab check\n',
   'report of pytest': '<?xml version="1.0"?>\n<testsuites name="pytest tests"></testsuites>\n',

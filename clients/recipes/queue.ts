@@ -18,6 +18,8 @@ export async function put(
   item: string,
   priority = 0,
 ): Promise<void> {
+  if (!Number.isInteger(priority) || priority < 0 || priority >= 10 ** PRIORITY_DIGITS)
+    throw new RangeError(`put: the priority must be an integer from 0 to 999, and is ${priority}`);
   const name = `${ITEM}${String(priority).padStart(PRIORITY_DIGITS, '0')}-`;
   await commitOnce(zk, `${queue}-put-${id}`, (changes) =>
     changes.create(`${queue}/${name}`, item, { sequential: true }),

@@ -205,7 +205,7 @@ The entry points \`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zabla
 
 This page names every export. The declarations below omit \`readonly\` on fields.
 
-Functions that take options throw an error if you pass an unknown option or an extra argument. They do accept the two extra arguments that
+Except in \`zablab/sim\`, functions throw an error if you pass an unknown option. Those that run a given story accept the two extra arguments that
 \`map\` passes to its callback (the index and the array), so \`scenarios.map(runScenario)\` works.
 
 ## The core

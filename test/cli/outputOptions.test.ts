@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { optionName } from '../../cli/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { serve } from '../../cli/entries/serve.ts';
-import { holdsOutput, marked } from '../../cli/files/outputKinds.ts';
+import { holdsOutput, marked, markedJson } from '../../cli/files/outputKinds.ts';
 import { oneIn } from '../support/amount.ts';
 import { builtProgram, answerOf } from './host.ts';
 import { folderWith, repository, smallStory, zablab } from './terminal.ts';

@@ -131,6 +131,16 @@ describe('recipes', () => {
     expect(items).toHaveLength(3);
   });
 
+  it.each([-1, 1_000, 0.5])(
+    'put refuses the priority %d, which would be taken out of order',
+    async (priority) => {
+      const message = await resultOf(async (client) =>
+        put(await client.connect(), '/q', 'producer', 'a', priority).catch((error: Error) => error.message),
+      );
+      expect(message).toContain('from 0 to 999');
+    },
+  );
+
   it('a client of a server that is cut off does not pass a closed barrier', async () => {
     const passed = await resultOf(
       async (client) => {

@@ -58,7 +58,7 @@ export const searchOptions = {
   },
   servers: {
     ...ensembleOptions.servers,
-    text: 'number of voting servers, 1 to 9 (default: random in each run)',
+    text: 'number of voting servers, 1 to 9 (default: as in the story or zoo.cfg; without one, random in each run)',
   },
   bug: valued(
     'ID',
@@ -68,7 +68,7 @@ export const searchOptions = {
   ),
   release: {
     ...ensembleOptions.release,
-    text: `release of ZooKeeper to simulate, such as 3.5.9 (default: ${DEFAULT_RELEASE}; with --bug, a release that has the bug)`,
+    text: `release of ZooKeeper to simulate, such as 3.5.9 (default: as in the story, or ${DEFAULT_RELEASE}; with --bug, a release that has the bug)`,
   },
   bugs: ensembleOptions.bugs,
   full: flag(
@@ -96,7 +96,7 @@ export const searchOptions = {
   runs: valued(
     'N|all',
     '1000',
-    'number of runs (default: 1000; for a file, enough for its table; with --find 5000, or 200 if the story cannot have the split brain; --bug stops when it finds the bug). all: with a file and --max-faults 1, try each single fault',
+    'number of runs (default: 1000; for a file, enough for its table; with --find 5000, 50 for two-lock-holders or stale-read, or 200 if the story cannot have the split brain; --bug stops when it finds the bug). all: with a file and --max-faults 1, try each single fault',
     { read: runsOf, excludes: ['for'], determines: 'search' },
   ),
   for: valued('TIME', '60s', 'search for this long instead of a number of runs: 60s, 5m, 2h', {
@@ -157,7 +157,7 @@ export const searchOptions = {
   ),
   accept: {
     ...accept,
-    text: `${accept.text}. With --exec: a file that lists the known failures`,
+    text: `${accept.text}. With --exec, also a file that lists the known failures`,
     determines: 'search',
   },
   strict: flag('with --exec: also count failures that follow the expiry of a session', OF_EXEC),

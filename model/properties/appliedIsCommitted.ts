@@ -18,7 +18,7 @@ export const appliedIsCommitted = {
   name: 'applied is committed',
   mood: 'always',
   sentence:
-    'A server that serves applies a transaction, and answers a write, only after a leader has committed it.',
+    'A server that serves, unless it is read-only, applies a transaction, and answers a write, only after a leader has committed it.',
   protects: 'commit',
   harm: 'lost',
   damage: (p) =>

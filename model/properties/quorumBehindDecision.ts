@@ -16,7 +16,8 @@ interface Ghost {
 export const quorumBehindDecision = {
   name: 'quorum behind a decision',
   mood: 'always',
-  sentence: 'A server becomes leader only with the votes of a quorum, cast in its own round.',
+  sentence:
+    'A server becomes leader only with the votes of a quorum, cast in its own round, or by a hand-over in a reconfiguration.',
   protects: 'progress',
   harm: 'election',
   damage: (p) =>

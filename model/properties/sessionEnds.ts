@@ -50,7 +50,7 @@ export const noOrphans = {
 export const leaderExpires = {
   name: 'only a leader expires sessions',
   mood: 'always',
-  sentence: 'Only a leader that serves ends the session of a silent client.',
+  sentence: 'Only a leader that serves ends the session of a silent client, unless the session is local.',
   protects: 'clients',
   harm: 'clients',
   damage: 'Server {server} ends a session although it is not a serving leader',

@@ -40,7 +40,7 @@ export const writeReachesAll = {
   name: 'a write reaches every server',
   mood: 'eventually',
   sentence:
-    'Once faults have ended, each server applies every committed transaction in time. The exception is a server that cannot join the leader because it has already accepted a higher epoch.',
+    'Once faults have ended, each server applies every committed transaction in time. The exceptions are a server that has accepted a higher epoch than its leader, and one that a stopped procedure has left with other voters.',
   protects: 'progress',
   harm: 'stuck',
   about: ['lag'],

@@ -100,7 +100,8 @@ export const broadcastEvents = {
   },
   /** The server does what its release does about it. */
   protocolViolation: {
-    description: 'A server receives a message that is impossible if all servers follow the protocol.',
+    description:
+      'A server finds a message, or a gap in its own history, that is impossible if all servers follow the protocol.',
     fields: {
       class: oneOf(['state', 'proposal', 'commit', 'ack', 'message'], 'which kind of message is wrong'),
       what: oneOf(badStates, 'what is wrong'),

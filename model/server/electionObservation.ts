@@ -48,7 +48,8 @@ const decidedBy = oneOf(['round', ...decidingRungs], 'the criterion that decided
 
 export const electionEvents = {
   roundStarted: {
-    description: 'A server starts to look for a leader: it opens a new round and votes for itself.',
+    description:
+      'A server starts to look for a leader: it opens a new round and, if it is a voter, votes for itself.',
     fields: { round, vote: ownVote },
   },
   roundAdopted: {
@@ -79,7 +80,7 @@ export const electionEvents = {
     fields: { from, round, before: ownVote, after: ownVote, decidedBy },
   },
   voteRecorded: {
-    description: 'A server records the vote of another server, to count it.',
+    description: 'A server records a vote, its own included, to count it.',
     fields: { from, set, vote, round, state: oneOf(serverStates, 'the state of the server that voted') },
   },
   notificationIgnored: {

@@ -129,7 +129,7 @@ export const quorumPackets = {
     fields: { record, active },
   },
   ack: {
-    description: 'ACK: the learner has logged a proposal, or has stored what NEWLEADER asks for.',
+    description: 'ACK: the learner has logged a proposal, or answers NEWLEADER or UPTODATE.',
     fields: { zxid },
   },
   commit: { description: 'COMMIT: a quorum has logged the transaction.', fields: { zxid, designated } },

@@ -72,7 +72,7 @@ export const lifeEvents = {
     fields: { phase: oneOf(phases, 'the phase') },
   },
   snapshotTaken: {
-    description: 'A server has written a snapshot.',
+    description: 'A server begins to write a snapshot.',
     fields: {
       zxid: transaction('the last transaction in the snapshot'),
       reason: oneOf(['started', 'leading', 'newLeader', 'snapCount'], 'the reason'),
@@ -83,7 +83,7 @@ export const lifeEvents = {
 /** What a start finds on disk. */
 export type LifeObservation = ObservationOf<typeof lifeEvents>;
 
-const triesLeft = integer('how many more times the learner will try to connect');
+const triesLeft = integer('how many attempts the learner has left at most, including one that is beginning');
 const counted = flag('whether the leader counts this acknowledgement towards its quorum');
 const zxidOfLeader = transaction('the last transaction of the leader');
 const history = data<{ readonly currentEpoch: number; readonly zxid: Zxid }>();
@@ -95,7 +95,7 @@ export const discoveryEvents = {
     fields: { currentEpoch, acceptedEpoch, zxid: zxidOfLeader },
   },
   learnerConnects: {
-    description: 'A follower or an observer connects to the leader.',
+    description: 'A follower or an observer tries to connect to the leader.',
     fields: { leader, triesLeft },
   },
   connectFailed: {

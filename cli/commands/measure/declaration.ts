@@ -24,7 +24,7 @@ export const measureCommand = {
     }),
     seed: {
       ...ensembleOptions.seed,
-      text: 'seed of the first run, from which the other seeds are derived (default: 1)',
+      text: 'seed from which the seeds of the runs are derived (default: 1)',
     },
     max: repeated(
       '[KIND=]TIME',

@@ -14,7 +14,7 @@ export const sessionMessages = {
     fields: { asked: data<ConnectRequest>() },
   },
   sessionOpened: {
-    description: 'Client port: the session is open.',
+    description: 'Client port: the session is open, or has expired if `session` is null.',
     fields: {
       /** Null: the session has expired, or the password is wrong. */
       session: data<{ readonly id: SessionId; readonly password: string } | null>(),

@@ -17,7 +17,9 @@ import {
 import type { SessionMessage } from './messages.ts';
 
 const request = data<Request>();
-const client = integer('the number of the client');
+const client = integer(
+  'the number of the client in the simulation, where clients are numbered after the servers',
+);
 const socket = integer('number of the connection to the client outside the simulation');
 
 export const sessionEvents = {
@@ -54,7 +56,7 @@ export const sessionEvents = {
   },
   sessionExpired: {
     description:
-      'The leader has heard nothing from a session for longer than its timeout, and decides to expire it. The session ends only when that decision is committed.',
+      'The leader decides to expire a session that was silent for its timeout, or that `expire` names (`isForced`). The session ends only when that is committed. A local session (`isLocal`) is ended by its own server, at once.',
     fields: {
       session,
       timeoutMs,
@@ -100,7 +102,8 @@ export const sessionEvents = {
     },
   },
   treeChanged: {
-    description: 'A server has applied a transaction on znodes or sessions.',
+    description:
+      'A server has applied a transaction on znodes or sessions. The transactions of `write` and `read` steps, and those applied before UPTODATE, cause only `applied`.',
     fields: { zxid, session, hash: text('a hash of all znodes and sessions of the server') },
   },
   limitExceeded: {

@@ -219,7 +219,7 @@ export const clientFaultVerbs = {
   commitLate: verb({
     ...atRequest,
     description:
-      'Breaks the connection of a client at its next write, and delays the commit. The client reconnects and does not find its write, which is committed afterwards.',
+      'Breaks the connection of a client at its next write, and stalls the logs of all servers for up to 4 s, which delays other writes, too. The client reconnects and does not find its write, which is committed afterwards.',
     draw: drawnAt('write'),
     weight: 8,
     simpler: (loseReply, values) => [{ loseReply, on: values.on }],

@@ -145,7 +145,8 @@ export const cutVerbs = {
   }),
   heal: verb({
     group: 'link',
-    description: 'Heals all links, or the one between two servers.',
+    description:
+      'Ends the cuts, flaps and blocked ports of all links, or of the one between two servers. `heal all` also ends the isolation of clients. Delays and packet loss stay.',
     example: 'all',
     takes: pairOrAll,
     fields: {},
@@ -163,7 +164,7 @@ export const cutVerbs = {
   partition: verbWithEnd({
     group: 'link',
     description:
-      'Splits the network into sides. Two servers reach each other only if they are together on some side. If you name only one side, it is cut off from all other servers.',
+      'Splits the network into sides. Two servers that it names reach each other only if they are together on some side. If you name only one side, it is cut off from all other servers.',
     example: '1,2|3 for 15s',
     takes: {
       kind: 'sides',

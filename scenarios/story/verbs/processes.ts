@@ -263,7 +263,7 @@ export const processVerbs = {
   settle: verb({
     group: 'process',
     description:
-      'Lets these servers recover together: ends all their faults, starts those that are down, and cuts them off from all other servers. It also cancels the steps of the story that still wait for an event, so that those steps cause no new faults.',
+      'Lets these servers recover together: ends all their faults except a `lag`, starts those that are down, and cuts them off from all other servers. It also cancels the steps of the story that still wait for an event, so that those steps cause no new faults.',
     example: '2,3',
     takes: members,
     fields: {},

@@ -47,7 +47,7 @@ const asType = (declaration: string): string =>
     ? declaration
         .replace('class', 'interface')
         .replace(' implements ', ' extends ')
-        .replaceAll(/^ +(?:constructor\(|static ).*\n/gm, '')
+        .replaceAll(/^ +(?:constructor\(|static )[^]*?;\n(?= {2}\S|\})/gm, '')
     : declaration;
 
 function namesExportedBy(statement: ts.Statement): readonly string[] {

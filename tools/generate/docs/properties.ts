@@ -13,7 +13,7 @@ const head = ['property', 'what must hold'];
 
 export const propertiesPage = `# Properties
 
-zablab checks the properties on this page in every run. \`zablab run STORY --detail\` prints the result for each of them.
+zablab checks the properties on this page in each run of a story or a search. \`explore\` checks no liveness property, and \`measure\` checks only with \`--strict\`. \`zablab run STORY --detail\` prints the result for each property.
 
 | kind | meaning |
 |---|---|
@@ -30,7 +30,7 @@ fail. The checks count quorums with separate code, so a bug in how the simulated
 ## Safety properties
 
 A server *serves* while it accepts clients. A server *applies* a transaction when it makes that change to its znodes. A *learner* is a follower
-or an observer. The [glossary](glossary.md) has the other terms.
+or an observer. The [glossary](glossary.md) has the other terms. A check of what is synced leaves out a release or setting that does not promise it.
 
 ${table(head, rows('always'))}
 
@@ -41,7 +41,7 @@ ${table(head, rows('eventually'))}
 ### What excuses a wait
 
 A fault excuses a wait only while the fault, or work that it delayed, lasts, and only if it can explain the wait. The deadline begins after that.
-A property that is still excused or waiting at the end counts as *undecided*, not as held (\`undecided\` in JSON). Besides a stopped server or a cut link, these faults can explain a wait:
+A property that is still excused or waiting at the end counts as *undecided*, not as held (\`undecided\` in JSON). Besides a stopped server, a link or port that does not work, a held message and a wrong name or address, these faults can explain a wait:
 
 - a pause, a thread that hangs, and a disk that is full or keeps failing
 - a disk operation or a message that takes more than a tenth of the shortest timeout; in an election, a disk operation that takes more than a hundredth

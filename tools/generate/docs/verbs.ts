@@ -95,7 +95,7 @@ ${Object.entries(HEADINGS).map(section).join('\n\n')}
 
 ZooKeeper assumes that a disk keeps the data that it has synced. If a fault destroys synced data, some
 [properties](properties.md) can be violated although ZooKeeper has no bug. Such a run still fails, unless the story lists the property
-under \`breaks\`, but the report names the fault as the cause. No other kind of fault is accepted as the cause of a violation.
+under \`breaks\`, but the report names the fault as the cause. Servers with different lists of voters can violate properties, too.
 
 ${violations.join('\n\n')}
 `;

@@ -9,7 +9,7 @@ export const measureHelp: Help<typeof measureCommand> = {
     ...ensembleOptions,
     set: '与此设置比较；多个取值（如 tickTime=200,500）各占一行；可重复',
     runs: '每种故障的运行次数（默认：50）',
-    seed: '首次运行的种子，其余由它得出（默认：1）',
+    seed: '各次运行的种子由它得出（默认：1）',
     max: '允许的最长中断；可重复',
     maxRounds: '允许的最多选举轮数',
     picture: '把时间画成 SVG 图，各种设置并列',

@@ -44,7 +44,7 @@ export const properties = {
   },
   'quorum behind a decision': {
     title: '领导者由法定人数选出',
-    sentence: '服务器只有凭法定人数的选票，并且只在自己所处的那一轮中，才会成为领导者。',
+    sentence: '服务器只有凭法定人数在它所处的那一轮中投出的选票，或通过重配置时的交接，才会成为领导者。',
     damage: (p) =>
       p.values['round'] === p.values['ownRound']
         ? '服务器 {leader} 未得到法定人数的选票就成了 Leader（选票来自：{voters}）'

@@ -93,7 +93,7 @@ export const properties = {
   },
   'applied is committed': {
     title: '先提交后应用',
-    sentence: '正在服务的服务器只有在领导者提交某个事务之后，才会应用它或应答该写入。',
+    sentence: '正在服务的服务器（只读服务器除外）只有在领导者提交某个事务之后，才会应用它或应答该写入。',
     damage: (p) =>
       `服务器 {server} ${{ answered: '应答了', serves: '开始服务时带有' }[p.why] ?? '应用了'} {entry}，而领导者只提交到 {committed:zxid}`,
   },
@@ -177,7 +177,7 @@ export const properties = {
   'a write reaches every server': {
     title: '写入到达每台服务器',
     sentence:
-      '在不再受干扰的集群中提交的事务，会及时应用到其中每台服务器；只有承诺过比领导者更晚纪元的服务器例外。',
+      '在不再受干扰的集群中提交的事务，会及时应用到其中每台服务器；例外是承诺过比领导者更晚纪元的服务器，以及因操作流程中止而投票者列表不同的服务器。',
     damage: '到 {deadlineUs}，已提交的写入 {entry} 仍没有到达服务器 {servers}',
   },
   'synchronised by DIFF': { title: '经 DIFF 同步', sentence: '来加入的服务器收到自己所缺少的事务。' },

@@ -25,7 +25,7 @@ export const properties = {
   },
   'only a leader expires sessions': {
     title: '只有领导者使会话过期',
-    sentence: '只有正在服务的领导者才会结束沉默客户端的会话。',
+    sentence: '只有正在服务的领导者才会结束沉默客户端的会话，本地会话除外。',
     damage: '服务器 {server} 不是正在服务的 Leader，却结束了一个会话',
   },
   'a new leader restarts each session timeout': {

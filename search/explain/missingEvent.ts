@@ -52,14 +52,16 @@ export function missingEventRows(
 const isDown = ({ id }: Line): boolean =>
   id === 'line.killed' || id === 'line.poweredOff' || id === 'line.paused';
 
+export const isAboutProgress = (property: string): boolean =>
+  [LEADERLESS, STOPPED].includes(property) || claimNamed(property)?.mood === 'eventually';
+
 /** If the failure is that something never happens, the servers that do not serve then have waited for long. */
 export function waitsAt(
   scenario: ResolvedScenario,
   { property, event, atUs }: Omit<Failure, 'message'>,
   begin = (): ZabRun => beginRun(scenario),
 ): readonly Waiting[] {
-  const isLasting = [LEADERLESS, STOPPED].includes(property) || claimNamed(property)?.mood === 'eventually';
-  if (!isLasting || event > REPLAYED_EVENTS_MAX) return [];
+  if (!isAboutProgress(property) || event > REPLAYED_EVENTS_MAX) return [];
   return waitingIn(new Attempts(scenario, begin()).play(atUs), atUs);
 }
 

@@ -7,9 +7,10 @@ import { playStory } from '../../scenarios/run/play.ts';
 import { gapsBefore, readRows, traceAcross } from '../../scenarios/run/routines.ts';
 import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { throws } from '../../sim/data/thrown.ts';
+import { isAboutProgress } from './missingEvent.ts';
 
 export interface PathToBreach {
-  /** Those of the routines of a story with saved states are `LEFT_OUT`. */
+  /** Those of the routines of a story with saved states are `LEFT_OUT`. After a storm, they end early. */
   readonly rows: readonly TraceRow[];
   /** Rows that show the breach, ascending; empty when only the end of the run shows it. */
   readonly breach: readonly number[];
@@ -30,12 +31,27 @@ export function traceToBreach(
   const rows: TraceRow[] = [];
   const run = beyondRoutines(scenario, failure, rows) ?? begin();
   run.world.trace ??= new Trace();
+  if (isAfterStorm(failure, run)) traceBeginning(run, failure, rows);
   const isFound = !throws(AssertionError, () => stepTo(run, scenario.run.untilUs, failure));
   const finding = (isFound ? foundIn(run, failure.property)?.finding : null) ?? failure.finding;
   readRows(run, rows);
   const shown = (finding?.rows ?? []).filter((row) => row >= 0 && row < rows.length);
   const breach = [...new Set(shown)].sort((a, b) => a - b);
   return { rows, breach, values: failure.finding?.values ?? finding?.values ?? {}, run };
+}
+
+/** Servers in a loop play millions of events before a deadline passes, and their rows would take gigabytes. */
+const STORM_EVENTS = { min: 500_000, traced: 100_000 };
+
+const isAfterStorm = ({ property, event }: Failure, { world }: ZabRun): boolean =>
+  isAboutProgress(property) && event - world.eventCount > STORM_EVENTS.min;
+
+/** Keeps the rows of the first events, in which the loop begins, and no later ones. */
+function traceBeginning(run: ZabRun, { atUs }: Failure, rows: TraceRow[]): void {
+  const lastEvent = run.world.eventCount + STORM_EVENTS.traced;
+  while (run.world.eventCount < lastEvent && run.step(atUs));
+  readRows(run, rows);
+  run.world.trace = null;
 }
 
 /** @param rows - Gets the rows so far. @returns Null if the story has no routine before its failure. */

@@ -1,6 +1,6 @@
 zablab: 3
 ensemble: { servers: 3, spare: [ 4, 5, 6 ],
-  fixes: [ ZOOKEEPER-4882, deleted-log-stays-open ] }
+  fixes: [ ZOOKEEPER-1549, ZOOKEEPER-4882, deleted-log-stays-open ] }
 steps:
   - { at: 0s, start: all }
   - { at: 10s, start: [ 4, 5, 6 ] }
@@ -9,5 +9,5 @@ steps:
   - { then: 0s, waitFor: reconfig }
   - { then: 10s, waitFor: all }
   - { then: 0s, kill: [ 1, 2, 3 ] }
-  - { after: committed with zxid 1.2, restart: [ 5, 6 ] }  # added
+  - { after: "configurationWritten by 1 with file next, version 1.2", restart: [ 5, 6 ] }  # added
 until: 145s

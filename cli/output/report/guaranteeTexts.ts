@@ -61,9 +61,9 @@ export const english = {
   'table.unrecovered': (p: { runs: number }) => `${counted(p.runs, 'run')} could not recover; see --detail`,
   'table.noProof': () => '"None" is no proof: a longer search or another --seed may find more.',
   'table.neutral': () => 'Rows with · do not fail the search.',
-  'table.remedies': () => 'Each remedy was tried on the faults of its row. Apply it, and search again.',
+  'table.remedies': () => 'Each remedy held against the faults of its row. Apply it, and search again.',
   'table.toAccept': (p: { option: string; isReplaced: boolean; hasRemedy: boolean }) =>
-    `${p.hasRemedy ? 'To accept these bugs and search past them,' : 'No remedy was found for these bugs of ZooKeeper. Next, search past them:'} ${p.isReplaced ? 'use' : 'add'} ${p.option}`,
+    `${p.hasRemedy ? 'To accept these bugs and search past them,' : 'No remedy was found for these bugs of ZooKeeper. To search past them,'} ${p.isReplaced ? 'use' : 'add'} ${p.option}`,
   'table.summary': (p: { broken: readonly string[] }) => `broken: ${p.broken.join('; ')}`,
   'table.brief': (p: { name: string; faults: number }) => `${p.name} (${count(p.faults, 'fault')})`,
 };

@@ -57,7 +57,7 @@ export const chinese: Translation<typeof english> = {
   'table.unrecovered': (p) => `${grouped(p.runs)} 次运行无法恢复；见 --detail`,
   'table.noProof': () => '“未找到”不是证明：更长的搜索或另一个 --seed 可能找到更多。',
   'table.neutral': () => '带 · 的行不算搜索失败。',
-  'table.remedies': () => '每条对策都用该行的故障试过。采用之后请再搜索一次。',
+  'table.remedies': () => '每条对策都经受住了该行的故障。采用之后请再搜索一次。',
   'table.toAccept': (p) =>
     `${p.hasRemedy ? '' : '没有找到针对 ZooKeeper 这些缺陷的对策。'}要接受这些缺陷并继续寻找其他原因，请${p.isReplaced ? '改用' : '加上'} ${p.option}`,
   'table.summary': (p) => `被打破：${p.broken.join('；')}`,

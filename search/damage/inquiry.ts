@@ -162,12 +162,19 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
     isBuiltIn(failure) && seen?.every(({ name }) => name !== 'outage' && name !== (asked.harm ?? name));
   // Where a server has broken a rule of the protocol, the story and its settings are not to blame.
   const isByTheRules = mistake === null && !('guard' in retraced.values);
+  // A rollout may have made the lists of voters equal again by the time of a later harm.
+  const [first] = effects.step === 'overlap' ? ofHarms.toSorted((a, b) => a.event - b.event) : [];
   const procedure =
     isWhole && isByTheRules
       ? (wrongStepBehind(scenario) ??
         (verbs.length > 0
           ? null
-          : procedureBehind({ ...scenario, run }, worst, cures.length > 0 ? [] : needs, effects.step)))
+          : procedureBehind(
+              { ...scenario, run },
+              first ?? worst,
+              cures.length > 0 ? [] : needs,
+              effects.step,
+            )))
       : null;
   const whole = withViolations(argument, failure, { scenario, retraced, begin });
   const isOfDisks = procedure === null && areDisksAlone(verbs, failure, retraced, { ofHarms: ofData, whole });

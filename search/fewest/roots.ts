@@ -21,7 +21,7 @@ interface Late {
 /** A long story is played with fewer seeds. */
 const ROOT_EVENTS = 20_000;
 /** In an old release, a server misses its first attempt to reach the leader with one seed in three. In a new one, none does. */
-const LATE_SEEDS = { toFindAny: 12, toFindBest: 40 };
+const LATE_SEEDS = { toFindAny: 24, toFindBest: 40 };
 const WRITE_US = SECOND_US / 4;
 
 /** @param start - Begins the story with a new seed. */

@@ -1,5 +1,6 @@
 /** The cause and the remedy in a row of the table of guarantees, from written stories. */
 import { describe, expect, it } from 'vitest';
+import { readStory } from '../../../api/index.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { playStory } from '../../../scenarios/run/play.ts';
 import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
@@ -52,6 +53,22 @@ describe('the cause of a harm', () => {
       faults: 'power failure of all servers',
       cause: { kind: 'key', text: { en: 'your setting forceSync=no' }, remedy: { en: 'set forceSync=yes' } },
     });
+  });
+
+  it('is the lists of voters, also if they are equal again when the data differ', () => {
+    const story = storyOf('servers: 3, spare: [4, 5]', [
+      '{ at: 10s, roll: all, members: [1, 2, 3, 4, 5] }',
+      '{ at: 2s, partition: [[3], [1, 2, 4, 5]], for: 30s }',
+      '{ at: 56s, write: { through: 3, path: /x, value: "1" } }',
+      '{ at: 70s, write: { through: 5, path: /y, value: "1" } }',
+    ]);
+    const resolved = resolveScenario(
+      readStory(JSON.stringify({ ...story, seed: '3', until: '80s' })).scenario,
+    );
+    const { seen, procedure } = inquire(resolved, given(playStory(resolved).failure), {
+      harm: 'different-data',
+    });
+    expect([seen[0]?.name, procedure?.blames]).toEqual(['different-data', 'lists']);
   });
 
   it('is the step that erases a disk', () => {

@@ -60,7 +60,7 @@ const pauseHolder: Separation = ({ branch }, us) =>
 
 /** The fewest faults first. */
 const SEPARATIONS: Readonly<Record<ClientGuarantee, readonly Separation[]>> = {
-  'two-lock-holders': [pauseHolder, isolateLeader, isolateAndRestart],
+  'two-lock-holders': [pauseHolder, pauseLeader, isolateLeader, isolateAndRestart],
   'stale-read': [pauseLeader, isolateLeader, isolateAndRestart],
 };
 
@@ -79,7 +79,8 @@ export function playClients(
   for (const name of names)
     for (const { from, branch } of tries(name, frame, roots)) {
       counts.add(from, branch);
-      withClients++;
+      // The limits of the search may have refused each of these faults.
+      withClients += Number(branch.faults > from.faults);
       faultsMax = Math.max(faultsMax, branch.faults);
       const failure = failureOf(branch.run, propertyOfClients[name]);
       if (failure === null) continue;

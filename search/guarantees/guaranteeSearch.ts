@@ -9,6 +9,7 @@ import { namedBugs, withFixed } from '../subjects/accepting.ts';
 import { asking, type Question } from '../subjects/asking.ts';
 import { type Case, casesOf, inAllCases, inTurns, overCases } from '../subjects/cases.ts';
 import { randomRuns, type StoryOptions } from '../subjects/stories.ts';
+import { bothTried } from '../tally.ts';
 import { playClients } from './clientRun.ts';
 import { type Example, failureWithHarm } from './counterexamples.ts';
 import { type ClientGuarantee, isClientGuarantee } from './guarantee.ts';
@@ -93,11 +94,13 @@ const bothVaried = (a: Varied, b: Varied): Varied => ({
   lengthsMs: [...new Set([...a.lengthsMs, ...b.lengthsMs])].sort((x, y) => x - y),
 });
 
-/** A search of which only the counterexamples count. */
+/** A search of which only the counterexamples are reported. */
 interface OtherSearch {
   readonly subject: () => Subject;
   /** It has no part in later runs. */
   readonly runs: number;
+  /** Its combinations count as tried. */
+  readonly keepsLimits: boolean;
   /** @returns Null if it does not count. */
   readonly judged: (example: Example) => Example | null;
 }
@@ -123,11 +126,13 @@ function otherSearches(
   const unlimited: OtherSearch = {
     subject: once(() => subjectWith({ maxFaults: undefined }, false)),
     runs: find === undefined ? defaultRuns : Infinity,
+    keepsLimits: false,
     judged: (example) => (example.broken.faults <= (maxFaults ?? Infinity) ? example : null),
   };
   const asShipped: OtherSearch = {
     subject: once(() => subjectWith({ accept: [] }, true)),
     runs: defaultRuns,
+    keepsLimits: true,
     judged: (example) => withAccepted(example, accept),
   };
   return [
@@ -164,13 +169,16 @@ function besides(own: Subject, others: readonly OtherSearch[]): Subject {
   const play: Subject['play'] = async (drawn, watching) => {
     let outcome = await own.play(drawn, watching);
     const { ofRun } = drawn;
-    for (const { subject, runs, judged } of others) {
+    for (const { subject, runs, judged, keepsLimits } of others) {
       if (ofRun === undefined || numberIn(ofRun) >= runs) continue;
-      const { counterexamples = [], events } = await subject().play(subject().draw(ofRun));
+      const { counterexamples = [], events, tried } = await subject().play(subject().draw(ofRun));
       const more = counterexamples.flatMap((example) => judged(example) ?? []);
       outcome = {
         ...outcome,
         events: outcome.events + events,
+        ...(keepsLimits &&
+          outcome.tried &&
+          tried && { tried: bothTried(outcome.tried, { ...tried, singleFaults: 0 }) }),
         counterexamples: [...(outcome.counterexamples ?? []), ...more],
       };
     }

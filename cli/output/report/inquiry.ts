@@ -133,6 +133,8 @@ export function headlinesOf(
 
 function isHarmless(inquiry: InquiryRecord | undefined): inquiry is InquiryRecord {
   if (inquiry === undefined || inquiry.damage === null || inquiry.harms === null) return false;
+  // Two holders of a lock and a stale read are themselves the harm.
+  if (inquiry.argument?.some(({ fails }) => fails === 'clients') === true) return false;
   return !inquiry.harms.some(({ name }) => name === (inquiry.sought ?? name));
 }
 

@@ -87,3 +87,15 @@ it('a property that a broken row violates on the side gets no report without a r
   expect([code, out]).toEqual([1, expect.stringContaining('your step 3 (loseDisk)')]);
   expect(out).not.toMatch(/^repeat .* --runs/m);
 });
+
+it.each([
+  ['two-lock-holders', '✗ Two holders of a lock'],
+  ['stale-read', '✗ Stale read'],
+])('--find %s fails the search, and its report does not doubt the harm', async (name, headline) => {
+  const { code, out } = await zablab(`fuzz weak.yaml --workers 1 --find ${name}`);
+  expect([code, out.includes(headline), out.includes('before clients are harmed')], out).toEqual([
+    1,
+    true,
+    false,
+  ]);
+});

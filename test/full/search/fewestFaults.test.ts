@@ -66,9 +66,19 @@ it.each(oneIn(3, ['a', 'b', 'c']))(
   },
 );
 
-it('the harm of an accepted bug stays in its row', async () => {
-  const { lost } = await singleFaults({ ...OF_DISKS, seed: 'a', accept: ['all'] });
+it('the harm of an accepted bug stays in its row, and its combinations count as tried', async () => {
+  const { lost, tally } = await singleFaults({ ...OF_DISKS, seed: 'a', accept: ['all'] });
   expect(lost).toEqual([{ name: 'lost-write', faults: 2, needsFailingDisk: true, excuse: 'accepted' }]);
+  expect(tally.tried?.combinations).toBeGreaterThan(100);
+});
+
+it.each([
+  [['pause'], true],
+  [['slowDisk'], false],
+])('with the faults %j, a lock counts as tried: %s', async (verbs, isTried) => {
+  const subject = clientSearch({ story: storyOf({}), verbs }, 'two-lock-holders');
+  const { tried } = await inThisThread(subject, { seed: '1', first: 0, runs: 1 });
+  expect((tried?.withClients ?? 0) > 0).toBe(isTried);
 });
 
 it('no accepted bug excuses forceSync=no, and the search goes on after that harm', async () => {

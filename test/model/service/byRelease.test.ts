@@ -4,11 +4,13 @@ import { hasBug, isInHistory } from '../../../model/bugs/affected.ts';
 import { fixedIn } from '../../../model/bugs/fixes.ts';
 import { origins } from '../../../model/bugs/histories.ts';
 import { unmodelledBugs } from '../../../model/bugs/unmodelled.ts';
+import { asServer, dataAt } from '../../../model/index.ts';
 import type { Release } from '../../../model/release.ts';
 import { answerRead } from '../../../model/znodes/requests/answerRead.ts';
 import type { ReadRequest } from '../../../model/znodes/requests/request.ts';
 import { noWatches } from '../../../model/znodes/watches/watches.ts';
 import { resolveScenario, runScenario } from '../../../api/index.ts';
+import { playStory } from '../../../scenarios/run/play.ts';
 import { given } from '../../support/given.ts';
 import { create, defaultSettings, everyone, setData, TestLeader } from './server.ts';
 
@@ -79,16 +81,16 @@ it('a reconfig may add a server with only a secure port', () => {
           reconfig: { add: ['server.4=localhost:2891:3891:observer;;2284'] },
           ...(release === '3.9.5' && { error: 'BADARGUMENTS' }),
         },
-        {
-          at: '3s',
-          expect: { node: { path: '/zookeeper/config', at: 1, version: release === '3.9.5' ? 0 : -1 } },
-        },
       ],
       until: '4s',
     }),
   );
-  for (const scenario of scenarios)
-    expect(runScenario(scenario)).toMatchObject({ expectations: [{ met: true }], isOk: true });
+  const hasFourth = scenarios.map((scenario) => {
+    expect(runScenario(scenario).isOk).toBe(true);
+    const { world } = playStory(scenario).run;
+    return dataAt(given(asServer(world.stateOf(1))), '/zookeeper/config')?.includes('server.4=');
+  });
+  expect(hasFourth).toEqual([false, true]);
 });
 
 it('3.10.0 has the modelled bugs of 3.9.5, and the fix of ZOOKEEPER-4708', () => {

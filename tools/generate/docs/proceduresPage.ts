@@ -23,8 +23,7 @@ export interface Harm {
 export interface Searched {
   readonly title: string;
   readonly file: string;
-  /** Null: it has only stored stories. */
-  readonly tried: Tried | null;
+  readonly tried: Tried;
   /** The gravest first. */
   readonly harms: readonly Harm[];
 }
@@ -42,9 +41,7 @@ function sectionOf({ title, tried, harms }: Searched): string {
   const rows = harms.map((harm) => [harm.name, faultsCell(harm), harm.cause, remedyCell(harm), harm.real]);
   return [
     `## ${title}`,
-    tried === null
-      ? 'This procedure has only the stories of searches with `--find`, and no table.'
-      : `Tried: ${grouped(tried.singleFaults)} single faults, and ${grouped(tried.combinations)} combinations.`,
+    `Tried: ${grouped(tried.singleFaults)} single faults, and ${grouped(tried.combinations)} combinations.`,
     rows.length === 0
       ? 'No harm was found.'
       : table(['harm', 'faults', 'cause', 'remedy', 'real servers'], rows),

@@ -75,7 +75,7 @@ export const runCommand = {
     'zablab run': 'three servers elect a leader',
     'zablab run --servers 5 --do "10s partition leader"': 'five servers; the leader is cut off at 10 s',
     'zablab run --do "10s partition leader" --do "12s write leader /a=1"':
-      'write to a leader that is cut off',
+      'try to write to a leader that is cut off',
     'zablab run --do "10s kill leader" --do "20s start leader"':
       'kill the leader, and start it again 10 s later',
     'zablab run --servers 5 --do "0s start 1,2" --do "9s start 3"':

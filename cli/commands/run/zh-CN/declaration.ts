@@ -27,7 +27,7 @@ export const runHelp: Help<typeof runCommand> = {
   examples: {
     'zablab run': '三台服务器选出领导者',
     'zablab run --servers 5 --do "10s partition leader"': '五台服务器，以及它们的遭遇',
-    'zablab run --do "10s partition leader" --do "12s write leader /a=1"': '向少数派写入',
+    'zablab run --do "10s partition leader" --do "12s write leader /a=1"': '尝试向少数派写入',
     'zablab run --do "10s kill leader" --do "20s start leader"': '旧领导者回来',
     'zablab run --servers 5 --do "0s start 1,2" --do "9s start 3"': '只有这些服务器在这些时刻启动',
     'zablab run --do "9s start 4 members 1,2,4"': '一台新服务器，它的 zoo.cfg 中是这份列表',

@@ -4,6 +4,7 @@ import { numbered } from './line.ts';
 
 const ITEM = 'item-';
 const PRIORITY_DIGITS = 3;
+const PRIORITY_MAX = 999;
 
 /**
  * Adds an item to a queue.
@@ -18,8 +19,10 @@ export async function put(
   item: string,
   priority = 0,
 ): Promise<void> {
-  if (!Number.isInteger(priority) || priority < 0 || priority >= 10 ** PRIORITY_DIGITS)
-    throw new RangeError(`put: the priority must be an integer from 0 to 999, and is ${priority}`);
+  if (!Number.isInteger(priority) || priority < 0 || priority > PRIORITY_MAX)
+    throw new RangeError(
+      `put: the priority must be an integer from 0 to ${PRIORITY_MAX}, and is ${priority}`,
+    );
   const name = `${ITEM}${String(priority).padStart(PRIORITY_DIGITS, '0')}-`;
   await commitOnce(zk, `${queue}-put-${id}`, (changes) =>
     changes.create(`${queue}/${name}`, item, { sequential: true }),

@@ -1,6 +1,7 @@
 # GitHub Actions: copy this file to .github/workflows/zookeeper.yml.
 # The project has installed zablab, as docs/guides/install.md describes.
 # Four machines share the files in stories/, and each searches them for five minutes.
+# With --accept all, the known bugs of ZooKeeper are listed, and do not fail the job.
 name: zookeeper
 on: [push, pull_request]
 permissions:
@@ -20,7 +21,7 @@ jobs:
       - run: npm ci
       - run: >
           npx --no-install zablab check stories --shard ${{ matrix.part }}/4
-          --fuzz 5m --seed ${{ github.run_id }} --sarif zablab.sarif
+          --fuzz 5m --accept all --seed ${{ github.run_id }} --sarif zablab.sarif
       # A private repository needs code scanning for this step. Failures are shown beside the code without it, too.
       - uses: github/codeql-action/upload-sarif@v4
         if: ${{ !cancelled() && !github.event.repository.private && hashFiles('zablab.sarif') != '' }}

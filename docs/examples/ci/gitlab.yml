@@ -1,6 +1,7 @@
 # GitLab: copy this job into .gitlab-ci.yml.
 # The project has installed zablab, as docs/guides/install.md describes.
 # Four machines share the files in stories/, and each searches them for five minutes.
+# With --accept all, the known bugs of ZooKeeper are listed, and do not fail the job.
 zookeeper:
   image: node:26
   parallel: 4
@@ -8,7 +9,7 @@ zookeeper:
     - npm ci
     - >
       npx --no-install zablab check stories --shard $CI_NODE_INDEX/$CI_NODE_TOTAL
-      --fuzz 5m --seed $CI_PIPELINE_ID --junit zablab.xml
+      --fuzz 5m --accept all --seed $CI_PIPELINE_ID --junit zablab.xml
   artifacts:
     when: always
     reports: { junit: zablab.xml }

@@ -21,8 +21,7 @@ const io = processIo();
 /** Up to a comment, a pipe or a redirection. */
 const COMMAND =
   /^(?:\$ )?(?:npx (?:--no-install )?)?zablab (run|view|explain) ((?:"[^"]*"|'[^']*'|[^#|>&;\n])+)/gm;
-/** From the key `zablab` for as long as the lines keep its indentation, which a failure report gives them. */
-const STORY = /^( *)zablab: \d.*\n(?:\1.+\n)*/m;
+const STORY = /^zablab: \d/m;
 
 function ofCommands(code: string): readonly Shown[] {
   return [...code.replaceAll(/ *\\\n */g, ' ').matchAll(COMMAND)].flatMap(([, name, typed = '']) => {
@@ -49,9 +48,5 @@ function ofYaml(story: string): Shown {
 /** @throws If zablab refuses a story or a command in the block. */
 export function storiesIn(code: string, language: string): readonly Shown[] {
   if (language === 'sh') return ofCommands(code);
-  const [story, indentation] = STORY.exec(code) ?? [];
-  if (story === undefined) return [];
-  if (/^ya?ml$/.test(language)) return indentation === '' ? [ofYaml(code)] : [];
-  // In a report, an ellipsis marks an excerpt.
-  return language === 'text' && indentation !== '' && !story.includes('…') ? [ofYaml(story)] : [];
+  return /^ya?ml$/.test(language) && STORY.test(code) ? [ofYaml(code)] : [];
 }

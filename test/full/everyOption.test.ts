@@ -232,7 +232,9 @@ async function effectsOf(argv: readonly string[]): Promise<{ readonly code: numb
       name + readFileSync(join(folder.path, name), 'utf8').replace(/"startedAt":"[^"]*"(.*)\n[^]*/, '$1'),
   );
   folder.remove();
-  const all = [code, out, err, ...contents]
+  // A process that repeats a search has kept its subject, and then says later that the story fails as it is written.
+  const notes = err.split(/(?<=\n)/).toSorted();
+  const all = [code, out, notes.join(''), ...contents]
     .join('\n')
     // A search prints its progress every ten seconds, which it reaches on a busy machine.
     .replaceAll(/^[\d,]+(?: of [\d,]+)? runs? · .*\n/gm, '')

@@ -147,9 +147,8 @@ it('switches the language, and leads to the article and the player and back', ()
   }));
 
 it.each(
-  oneIn(3, [
+  oneIn(2, [
     ['manual/docs/tutorials/election.html', 'sh', 'zablab run fresh-five'],
-    ['manual/', 'text', 'zablab: 3'],
     ['manual/docs/reference/stories.html', 'yaml', 'zablab: 3'],
   ]),
 )('a story of %s in a block of %s plays the run of the terminal', (path, language, text) =>
@@ -157,7 +156,7 @@ it.each(
     const block = page.locator(`div.language-${language}`, { hasText: text }).first();
     const code = await block.locator('code').innerText();
     const file = join(scratch, 'story.yaml');
-    writeFileSync(file, language === 'text' ? (/^ {2}zablab: 3\n(?: .*\n)+/m.exec(code)?.[0] ?? '') : code);
+    writeFileSync(file, code);
     await block.locator('+ .player a').first().click();
     await shown(page);
     expect(await digestOn(page)).toBe(await digestOf(language === 'sh' ? 'fresh-five' : file));

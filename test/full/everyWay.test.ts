@@ -132,6 +132,7 @@ describe('a generated story', () => {
   const anySound = anyStory({ servers: [3, 3], busyMs: 2_000, tailMs: 1_000 }).map(
     (story): Scenario => ({
       ...story,
+      bugs: 'fixed',
       steps: [...story.steps, { at: '20s', settle: 'all' }, { at: '40s', create: { path: '/last', by: 2 } }],
       until: '42s',
     }),

@@ -138,11 +138,17 @@ describe.each(oneIn(2, subjects))('%j %j', (words, usual) => {
       .slice(1, -1);
     // No worker is needed, whatever the variable says.
     const again = await zablab(repeat, { ZABLAB_QUEUE: 'no queue' });
+    // A slow machine can reach the time limit of shrinking, and the story then depends on its speed.
+    const isShrunk = [found, again].every(
+      ({ document }) => !JSON.stringify(document).includes('"isOutOfTime":true'),
+    );
     const runOf = ({ code, document, failure }: typeof found) => [
       code,
       pick(failure, 'kind name seed'),
-      repeat[0] === 'fuzz' && [capsuleIn(failure?.['link']), pick(failure, 'run steps')],
+      repeat[0] === 'fuzz' && pick(failure, 'run'),
+      repeat[0] === 'fuzz' && isShrunk && [capsuleIn(failure?.['link']), pick(failure, 'steps')],
       words[0] === 'fuzz' &&
+        isShrunk &&
         !('exec' in usual) &&
         pick(
           given(document.failures?.find(({ run }) => run === failure?.['run'])),

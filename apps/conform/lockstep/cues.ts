@@ -20,7 +20,7 @@ import { modelReplyKey } from './clients.ts';
 import { creationsIn } from './creations.ts';
 import type { Cue, CueOf, Port, Thread } from './cue.ts';
 import { type Disks, type Durable, durableOf, EMPTY, EPOCH_FILES, lastOf } from './durable.ts';
-import { type Hold, holdsIn, nextOf, queuedPastWait } from './holds.ts';
+import { type Hold, holdsIn, isPassedOn, nextOf, queuedPastWait } from './holds.ts';
 import { modelPacketKey, modelVoteKey } from './packets.ts';
 
 /** The fields that rows of the kernel and of the protocol have, as far as they are read here. */
@@ -209,7 +209,7 @@ export class Cues {
         return [];
       case 'post': {
         const item = row.data as ZabItem;
-        if (item.type !== 'envelope') return [];
+        if (item.type !== 'envelope' || isPassedOn(row, this.rows)) return [];
         const index = this.unread.findIndex((one) => one.node === node && one.data === item.notification);
         if (index < 0) return [{ do: 'castVote', key: modelVoteKey(item.notification) }];
         this.queued.set(row.i, this.unread.splice(index, 1)[0] as TraceRow);

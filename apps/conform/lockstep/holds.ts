@@ -64,6 +64,12 @@ export function queuedPastWait(read: TraceRow, rows: readonly TraceRow[]): Trace
   return next?.kind === 'finalizeWaitExpired' ? post : undefined;
 }
 
+/** @returns Whether a thread only puts the vote that it has taken into a queue. The server has not cast that vote with this post. */
+export function isPassedOn(post: TraceRow, rows: readonly TraceRow[]): boolean {
+  const taken = rows[post.cause];
+  return taken?.kind === 'handOver' && voteIn(taken) === voteIn(post);
+}
+
 const voteIn = ({ data }: TraceRow): unknown => (data as { readonly notification?: unknown }).notification;
 
 /** What a thread never gets is dropped at the end of its role. */

@@ -31,6 +31,17 @@ it('a script has what a leader sends to a follower, in order, and is of the ordi
   expect(run.world.eventCount).toBe(runScenario(resolved).events);
 });
 
+it('a script does not count a vote that a server receives as one that it casts', () => {
+  const { cues } = scriptFor({
+    zablab: 3,
+    ensemble: { servers: 3 },
+    steps: [{ at: '0s', start: 'all' }],
+    until: '1s',
+  });
+  const cast = cues.flatMap((cue) => (cue.do === 'castVote' && cue.node === 3 ? cue.key : []));
+  expect(new Set(cast.map((key) => /leader=\d/.exec(key)?.[0]))).toEqual(new Set(['leader=3']));
+});
+
 it('a script names what cannot run on real servers', () => {
   expect(scriptFor('rolling-upgrade').obstacles).toContain('mixedReleases');
 });

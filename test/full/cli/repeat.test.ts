@@ -67,9 +67,9 @@ const trials: Readonly<Record<string, Typed>> = {
   client: { client: '1' },
   under: { under: '/' },
   do: { do: 'on create: loseReply', faults: undefined, under: undefined },
-  // `exec` is a subject above. `queue` needs Redis, `builtIn` adds other subjects, and the others are there to hide failures.
+  // `exec` is a subject above. `queue` needs Redis, `builtIn` and `homework` are for other subjects, and the others hide failures.
   ...Object.fromEntries(
-    ['exec', 'queue', 'builtIn', 'tolerate', 'accept', 'exclude'].map((key) => [key, {}]),
+    ['exec', 'queue', 'builtIn', 'homework', 'tolerate', 'accept', 'exclude'].map((key) => [key, {}]),
   ),
 };
 

@@ -83,7 +83,7 @@ it.each([
   [
     LATE_NAMES,
     '0s loseName all for 20s',
-    /dial it; the same for 2 and 3 .* cannot bind its quorum port.* repair /,
+    /Repair: .* dial it; the same for 2 and 3 .* cannot bind its quorum port/,
   ],
   [
     LATE_NAMES.replace('explain', 'diagnose'),

@@ -12,7 +12,7 @@ asks:
   zh-CN: 5 比其他服务器都多一个事务。1 和 2 没有任何新事务，但它们进入过纪元 2。谁可以领导？
 answer:
   en: >-
-    2 leads. Epoch 2 was accepted by a quorum, so a log that ends in epoch 1 is out of date however long it is: 5 must
+    2 leads. A quorum accepted epoch 2, so a log that ends in epoch 1 is out of date however long it is: 5 must
     remove its extra transaction.
   zh-CN: 领导者是 2。纪元 2 已被法定人数接受，所以停留在纪元 1 的日志无论多长都已过时：5 必须删去它多出的事务。
 source: >-

@@ -3,10 +3,8 @@ title:
   en: A client has seen more than the server
   zh-CN: 客户端见过的比服务器更新
 asks:
-  en: >-
-    A server restarts with an empty or older data directory. Why can its client never reconnect, and why is it not
-    told that its session has expired?
-  zh-CN: 服务器带着空的或较旧的数据目录重启。它的客户端为什么一直连不上，也得不到会话过期的通知？
+  en: A server restarts with no data, or older data. Why can't its client reconnect?
+  zh-CN: 服务器带着空的或较旧的数据目录重启。它的客户端为什么一直连不上？
 answer:
   en: >-
     A server refuses a client that has seen a higher zxid, before it looks at the session. Restart the client, or give

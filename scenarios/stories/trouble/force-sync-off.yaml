@@ -3,8 +3,8 @@ title:
   en: Without forceSync
   zh-CN: 关闭 forceSync
 asks:
-  en: Is forceSync=no safe? All processes are killed after one write, and the power fails after another.
-  zh-CN: forceSync=no 安全吗？一次写入之后所有进程被杀死，另一次写入之后断电。
+  en: Is forceSync=no safe if all processes are killed, and if the power fails?
+  zh-CN: 所有进程被杀死时，以及断电时，forceSync=no 安全吗？
 answer:
   en: >-
     No. The default is yes: a server syncs its log before it acknowledges. With no, killed processes lose nothing, but

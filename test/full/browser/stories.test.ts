@@ -45,9 +45,10 @@ function cellsOf(server: ServerResult): string {
   if (!up) return 'down';
   const name = mode === 'standalone' ? 'standalone' : `${state}${paused ? ', paused' : ''}`;
   const shown = mode === 'standalone' ? '' : (phase ?? '').replace('synchronization', 'synchronisation');
-  return [name, shown, currentEpoch, zxidAsPair(Math.max(lastProcessedZxid ?? 0, lastLoggedZxid ?? 0))].join(
-    ' | ',
-  );
+  const last = Math.max(lastProcessedZxid ?? 0, lastLoggedZxid ?? 0);
+  // A vote has the zxid of the tree, which a bug can leave behind the log.
+  const zxid = state === 'LOOKING' ? (lastProcessedZxid ?? last) : last;
+  return [name, shown, currentEpoch, zxidAsPair(zxid)].join(' | ');
 }
 
 interface Look {

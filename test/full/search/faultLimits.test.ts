@@ -119,7 +119,7 @@ it.each(
     ['check own.json --max-faults 2', 2, '--fuzz'],
     ['fuzz one.json --faults partition --runs 3', 3, 'no run had a fault'],
     ['fuzz own.json --faults restart,commitLate --runs 3', 0, 'of the kind commitLate'],
-    ['check own.json --no-built-in --fuzz 3 --max-faults 2', 0, 'at most 2 added faults'],
+    ['check own.json --no-built-in --fuzz 3 --max-faults 2', 0, 'at most 2 faults in a run'],
     ['fuzz broken.json --find outage --max-faults 1 --runs 1 --workers 1', 1, 'as it is written'],
   ] as const),
 )('%s', async (line, expected, text) => {

@@ -54,11 +54,6 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
   const begun = depthFirst(story, bound, withinOf(options.within), saved);
   saved?.resume(begun);
-  const otherBuilds = saved?.otherBuilds ?? [];
-  if (otherBuilds.length > 0)
-    io.stderr.write(
-      `${oneLine(context.text(exploreMessage('explore.otherBuild', { path: options.save ?? '', builds: otherBuilds })))}\n`,
-    );
   const { deep, isInterrupted } = await searchedByThisBuild(
     begun,
     saved,
@@ -140,8 +135,11 @@ async function searchedByThisBuild(
     throw saved === null ? error : saved.blame(error);
   });
   const { found, waiting } = begun.search;
-  if (saved === null || saved.otherBuilds.length === 0 || found !== null || waiting > 0)
-    return { deep: begun, isInterrupted };
+  if (saved === null || saved.otherBuilds.length === 0) return { deep: begun, isInterrupted };
+  // Damage to the file may show only during the search, and its error must be the only line.
+  const warning = exploreMessage('explore.otherBuild', { path: saved.shown, builds: saved.otherBuilds });
+  context.io.stderr.write(`${oneLine(context.text(warning))}\n`);
+  if (found !== null || waiting > 0) return { deep: begun, isInterrupted };
   saved.otherBuilds = [];
   const deep = anew();
   return { deep, isInterrupted: await searchAll(deep, statesMax, context) };

@@ -56,7 +56,7 @@ export class SearchFile {
   otherBuilds: readonly (string | null)[] = [];
   private isUnchecked = false;
   private readonly write: ReturnType<typeof outWriter>;
-  private readonly shown: string;
+  readonly shown: string;
   private readonly content: ReturnType<SearchFile['read']> | null;
 
   /** @throws InputError if the file cannot be written, or holds another search. */

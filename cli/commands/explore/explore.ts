@@ -54,6 +54,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
   const begun = depthFirst(story, bound, withinOf(options.within), saved);
   saved?.resume(begun);
+  const otherBuilds = saved?.otherBuilds ?? [];
   const { deep, isInterrupted } = await searchedByThisBuild(
     begun,
     saved,

@@ -147,7 +147,7 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'four-servers': { 'Only one': /10\.000 s: As expected: no server leads/ },
   weights: { '3 leads': /3 leads epoch 1/, 'are not a quorum': /8\.000 s: As expected: no server leads/ },
   'half-is-a-quorum': { '2 and 4': /2 is LEADING[^]*4 is LEADING|4 is LEADING[^]*2 is LEADING/ },
-  'paused-leader': { 'it follows 2': /3 follows 2/ },
+  'paused-leader': { 'and follows 2': /3 follows 2/ },
   'one-way-link': { '3 keeps leading with 2': /As expected: 1 is LOOKING and 2 is FOLLOWING/ },
   'partial-partition': {
     'the others pass it on': /1 now votes for 5: .*heard from 2/,

@@ -49,6 +49,8 @@ function checksOn(rows) {
         ({ data }, after) =>
           isList(data.acks, ids) && isList(data.active.quorum.voters, set) && after.all().includes(zxid),
       ),
+    '<Z> was written in standalone mode, and only <S> had it': (zxid, id) =>
+      of(id, is('applied', { zxid })).some(({ after }) => after[id].config.isStandalone),
     '<S> started standalone at <T>': (id, time) =>
       some(id, time, is('diskLoaded'), (_, after) => after.config.isStandalone),
     '<S> began epoch <S> at <T> with the promises? of <IDS><WEIGHT>(?:; <IDS> (?:is|are) in both quorums)?': (

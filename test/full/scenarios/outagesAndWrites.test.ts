@@ -135,6 +135,10 @@ it('a write is answered exactly if there is no outage', { timeout: 600_000 }, as
       // A probe can change what it watches: a server that meets its full disk leaves, and others elect.
       const isOut = timeIn(probed.outages, fromUs, untilUs) === untilUs - fromUs;
       if (!isOut && timeIn(plain.outages, fromUs - SECOND / 10, untilUs) > 0) return;
+      // A probe can also be the event that a fault waits for, so that the outage begins before its reply.
+      const isCutOff =
+        timeIn(probed.outages, fromUs + SECOND / 10, untilUs) === untilUs - fromUs - SECOND / 10;
+      if (!isOut && isCutOff) return;
       judged[isOut ? 'during' : 'outside']++;
       expect(probed.answersUs.length === 0).toBe(isOut);
     }),

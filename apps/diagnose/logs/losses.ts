@@ -2,7 +2,7 @@
 import { zxidAsPair } from '../../../model/zxid.ts';
 import { areJoined } from './evidence.ts';
 import type { LogEvent } from './logEvent.ts';
-import type { Reign } from './reigns.ts';
+import { CLOCK_MS, type Reign } from './reigns.ts';
 import { epochOfZxid, type Stint } from './roles.ts';
 import type { LogServer } from './servers.ts';
 import { clockOf, type Statement, stated } from './statement.ts';
@@ -73,6 +73,8 @@ function helperOf(reign: Reign, emptied: readonly Emptied[]): Helper | null {
   for (const stint of [...(own === null ? [] : [own]), ...learners]) {
     const [{ server, isJoiner, served }, line] = [stint, electionBefore(stint)];
     if (isJoiner || line?.zxid !== 0 || line.at >= from) continue;
+    // A server that has served since that election has got data. The line of its next election is missing.
+    if (served !== null && served.at < from - CLOCK_MS) continue;
     const wasMember = emptied.some((one) => one.server === server && one.has.at <= line.at);
     if (wasMember || areJoined(server.events, line, served)) return { reign, id: server.id, line, wasMember };
   }

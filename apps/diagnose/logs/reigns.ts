@@ -27,7 +27,7 @@ export interface Reign {
   readonly learners: Stint[];
 }
 
-const CLOCK_MS = 1_000;
+export const CLOCK_MS = 1_000;
 /** A learner's leader is among this many before and after it. */
 const NEAR = 8;
 

@@ -1,7 +1,7 @@
 /** Searches a user's story for harms with one fault, then with two, and so on (docs/design/search.md). */
 import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
-import type { ProcessId } from '../../sim/index.ts';
+import type { ProcessId, SeenObservation } from '../../sim/index.ts';
 import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { addedVerbs, diskVerbs, drawAddedAt, endingIn } from '../added/faults.ts';
 import type { Frame } from '../added/frame.ts';
@@ -11,7 +11,7 @@ import { Branch, type Point } from '../guided/branch.ts';
 import { MODE } from '../guided/standing.ts';
 import { storySpace } from '../guided/storySpace.ts';
 import type { Level } from '../subject.ts';
-import { hasTwoQuorums, type Look, lookAt, orphanDepth, rolesIn } from './likeness.ts';
+import { hasTwoQuorums, type Look, lookAt, orphanDepths, rolesIn } from './likeness.ts';
 import { type NextFault, nextFaults } from './nextFaults.ts';
 import type { Failure } from '../../scenarios/run/failure.ts';
 import {
@@ -214,8 +214,7 @@ export class LevelSearch {
     const branch = new Branch(from, {
       isEnd: isPastHelp,
       noteworthy: (seen, on) => {
-        if (path !== null && this.mayRace(path) && noteworthyIn(seen, this.frame.ids))
-          this.reach(on, path, 'race');
+        if (path !== null && this.mayRace(path) && this.isRace(seen)) this.reach(on, path, 'race');
         return null;
       },
     });
@@ -230,6 +229,12 @@ export class LevelSearch {
     }
     this.events += branch.run.world.eventCount - from.run.world.eventCount + TRY_EVENTS;
     return branch;
+  }
+
+  /** A crash leaves an orphan as soon as one server has written it, synced or not. */
+  private isRace(seen: readonly SeenObservation[]): boolean {
+    if (noteworthyIn(seen, this.frame.ids)) return true;
+    return this.aim === 'different-data' && seen.some(({ kind }) => kind === 'appended');
   }
 
   /** It takes a race to leave an orphan, and few states have one. So that search can afford more races. */
@@ -296,10 +301,11 @@ export class LevelSearch {
     // A fault matters more at the server that wins the next election.
     const next = Math.max(...look.all.map(({ id, mode }) => (mode === MODE.serving ? id : 0)));
     const hitsNext = faults.some(({ servers }) => servers.length === 1 && servers[0] === next);
-    const orphan = this.aim === 'different-data' ? orphanDepth(branch, look) : null;
+    const orphans = this.aim === 'different-data' ? orphanDepths(branch, look) : null;
+    const orphan = orphans && Math.max(...orphans);
     const key = [
       kind,
-      orphan,
+      orphans,
       stepsDone,
       breachCount,
       hitsNext,

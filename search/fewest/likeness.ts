@@ -7,7 +7,6 @@ import { hasQuorums, lastOn, type Standing, standingOf, votes } from '../guided/
 import { counterOf, epochOf, type ZabStored, type Zxid } from '../../model/index.ts';
 import { answersIn } from '../../scenarios/run/harm/lostWrite.ts';
 import { isInSnapshot } from '../../model/properties/committedOnDisks.ts';
-import { serverAt } from '../../scenarios/run/serverFacts.ts';
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { Frame } from '../added/frame.ts';
 import { actionIn } from '../../scenarios/story/parts.ts';
@@ -50,24 +49,26 @@ const lacks = (disk: Disk<unknown>, zxid: Zxid): boolean =>
 /**
  * An orphan is a write that only one server has logged. Recovery must commit it or remove it.
  *
- * @returns How firmly a server holds one. 0: none does. 1: in its log. 2: in its tree, too. 3: in a snapshot.
+ * @returns How firmly a server holds one, by what a power failure keeps and by what a crash keeps. 0: none does. 1: in its log. 2: in its
+ * tree, too. 3: in a snapshot.
  */
-export function orphanDepth({ run }: Branch, { all }: Look): number {
+export function orphanDepths({ run }: Branch, { all }: Look): readonly number[] {
   const states = run.world.states();
-  // With `forceSync=no` nothing is synced, but a crash keeps what was written.
-  const writtenBy = (id: ProcessId): Disk<unknown> => {
-    const disk = states.diskOf(id);
-    return serverAt(states, id)?.config.forceSync === false ? { ...disk, durable: disk.contents } : disk;
-  };
-  const depths = all.map(({ id, applied }) => {
-    const disk = writtenBy(id);
-    const last = (disk as Disk<ZabStored>).durable.log.last();
-    if (typeof last !== 'object' || last.type !== 'stored' || last.record.txn.type !== 'set') return 0;
-    const { zxid } = last.record;
-    if (all.some((other) => other.id !== id && hasLogged(writtenBy(other.id), zxid))) return 0;
-    return applied !== zxid && applied !== 0 ? 1 : isInSnapshot(disk, zxid) ? 3 : 2;
+  return (['durable', 'contents'] as const).map((kept) => {
+    const diskOf = (id: ProcessId): Disk<unknown> => ({
+      ...states.diskOf(id),
+      durable: states.diskOf(id)[kept],
+    });
+    const depths = all.map(({ id, applied }) => {
+      const disk = diskOf(id);
+      const last = (disk as Disk<ZabStored>).durable.log.last();
+      if (typeof last !== 'object' || last.type !== 'stored' || last.record.txn.type !== 'set') return 0;
+      const { zxid } = last.record;
+      if (all.some((other) => other.id !== id && hasLogged(diskOf(other.id), zxid))) return 0;
+      return applied !== zxid && applied !== 0 ? 1 : isInSnapshot(disk, zxid) ? 3 : 2;
+    });
+    return Math.max(...depths);
   });
-  return Math.max(...depths);
 }
 
 /** Servers have the same number if they have the same settings, and the same steps name them. */

@@ -64,10 +64,16 @@ export function orderedRuns(
     return { failed: drawn, ...outcome, tried: triedIn(addedKinds(drawn.story, drawn.kept).length) };
   }
 
+  const withOwnHarms = ({ counterexamples = [], ...outcome }: Outcome): Outcome => ({
+    ...outcome,
+    counterexamples: [...counterexamples, ...random.ownHarms()],
+  });
+
   /** Unlike a planned fault, a random story has a workload, and checks the recovery and the expectations. */
   function playRun({ guided: seed = '', ...drawn }: Drawn, watching?: Watching): Outcome {
     const planned = playPlanned(seed, watching);
     if (planned === null) return playRandom(drawn, watching);
+    if (numberIn(seed) === 0) return withOwnHarms(bothOutcomes(playRandom(drawn, watching), planned));
     const needsStory = stageOf(numberIn(seed), order).kind !== 'levels' || random.measuresOverlaps;
     return needsStory ? bothOutcomes(playRandom(drawn, watching), planned) : planned;
   }

@@ -42,7 +42,8 @@ import { idleSteps } from './idleSteps.ts';
 import type { Pursuit } from '../guided/toHarm.ts';
 import { stormIn } from '../../scenarios/run/account/passingLoops.ts';
 import { DEFAULT_RELEASE } from '../../model/release.ts';
-import { namedBugs, unlessAccepted } from './accepting.ts';
+import { namedBugs, unlessAccepted, withFixed } from './accepting.ts';
+import type { Example } from '../guarantees/counterexamples.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import { endEarly } from '../../scenarios/story/resolve/endEarly.ts';
 import { drawWithin, type FaultLimits } from '../faultLimits.ts';
@@ -207,6 +208,8 @@ export interface RandomRuns {
   readonly space: SpaceOfRuns;
   /** Of the story as it is written. */
   readonly asWritten: Account;
+  /** Those of the story as it is written. The clients that a search adds to each run may prevent them. */
+  readonly ownHarms: () => readonly Example[];
   /** Where only a bug can give a split brain, it is rare, and most of the answer to that question is what an old leader does. */
   readonly measuresOverlaps: boolean;
   /** @returns A run in which two leaders may overlap for long. */
@@ -321,12 +324,21 @@ export function randomRuns(
       );
     },
   };
+  function ownHarms(): readonly Example[] {
+    if (badIn(plain).length === 0) return [];
+    const named = namedBugs(accept);
+    const story = named.length === 0 ? own : withFixed(own, named);
+    const { failure } = judgeStory(resolveScenario(story), { eventsMax });
+    if (failure === null || failure.own === true) return [];
+    return continuedToHarms({ story, kept: story.steps.length }, failure, null, { moves: null, frame });
+  }
   const measuresOverlaps = gaps?.setup.length === 0;
   return {
     subject: independent,
     frame,
     space,
     asWritten,
+    ownHarms,
     measuresOverlaps,
     drawOverlap: (seed) => draw(seed, 'overlap'),
   };

@@ -49,8 +49,8 @@ export interface Origin {
   readonly bug?: string | undefined;
   /** Of a program: the options with which `run` takes its saved story. Without them, no story is saved. */
   readonly rerun?: readonly string[];
-  /** @returns The words after `zablab` that repeat a run. */
-  readonly again: (run: number, seed: string) => readonly string[];
+  /** @returns The words after `zablab` that repeat a run, and show this known bug in it. */
+  readonly again: (run: number, seed: string, bug?: string) => readonly string[];
   readonly folder: FailureFolder;
   /** Address of the page for links. */
   readonly page: string;
@@ -68,7 +68,12 @@ export function originOf(setting: FuzzSetting, kept: Pick<Origin, 'folder' | 'pa
     cases: 'cases' in options ? options.cases : story === null ? [] : [{ story }],
     bug: bug?.name,
     rerun: 'changes' in options ? wordsOf({ until: options.changes.until }) : [],
-    again: (run) => ['fuzz', ...drawOptions, '--only', onlyWord(run, options.chosenBug)],
+    again: (run, _seed, shown) => [
+      'fuzz',
+      ...drawOptions,
+      '--only',
+      onlyWord(run, shown ?? options.chosenBug),
+    ],
   };
 }
 
@@ -85,7 +90,9 @@ export function withFiles(
   const { group, drawn, shrunk, story, examined } = found;
   const { property, first } = group;
   const { folder, page, rerun } = origin;
-  const again = origin.again(first.index, drawn.story.seed ?? '1');
+  // A run of a table plays many stories, and another known bug may come first in it.
+  const shown = first.broken && told.inquiry?.mistake?.known?.names[0];
+  const again = origin.again(first.index, drawn.story.seed ?? '1', shown);
   const repeat = shellWords(['zablab', ...again]);
   const limits = again.flatMap((word, at) =>
     /^--(?:max-)?faults$/.test(word) ? again.slice(at, at + 2) : [],

@@ -98,8 +98,8 @@ function gridOf(rows: readonly (readonly string[])[], columns: number) {
 export function besideTableLines(checked: Judged, layout: Layout, context: Context): readonly string[] {
   const failures = checked.failures
     .filter(({ isInTable }) => isInTable !== true || layout.isDetailed === true)
-    // The table has the one line that accepts all bugs.
-    .map(({ toAccept: _bugs, ...failure }) => failure)
+    // The table has the one line that accepts the bugs of its rows.
+    .map(({ toAccept, ...failure }) => (toAccept?.needsNoFault ? { ...failure, toAccept } : failure))
     // What is wrong with the file needs no run to be repeated.
     .map((failure) => (failure.kind === 'finding' ? { ...failure, commands: {} } : failure));
   const isFailed = failures.length === 0 && checked.failures.length > 0;

@@ -65,9 +65,9 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
     case 'kill':
     case 'powerOff':
     case 'exit':
-      return withServer(before, node, ({ hasPower, members, forgetsPending }) => ({
+      return withServer(before, node, ({ hasPower, members, ...files }) => ({
         ...withoutRole,
-        ...(members && forgetsPending !== false && { members: { ...members, pending: null } }),
+        ...(members && !keepsPending(files, row) && { members: { ...members, pending: null } }),
         isUp: false,
         isPaused: false,
         hasPower: hasPower && row.kind !== 'powerOff',
@@ -110,7 +110,10 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
       });
     }
     case 'configurationWritten':
-      return row.data.file.startsWith('next') ? change({ forgetsPending: row.data.file !== 'next' }) : before;
+      return change({
+        lastFile: row.data.file,
+        ...(row.data.file.startsWith('next') && { forgetsPending: row.data.file !== 'next' }),
+      });
     case 'newLeaderAckSent':
       return change({ isSynchronized: true });
     case 'leaderLost':
@@ -247,4 +250,13 @@ function withServer(
 
 function withVoteOf<Kind extends HeardVote>(votes: readonly Kind[], vote: Kind): readonly Kind[] {
   return [...votes.filter(({ from }) => from !== vote.from), vote].sort((a, b) => a.from - b.from);
+}
+
+/** A server that exits because it could not write its pending configuration has none on its disk. */
+function keepsPending(
+  { forgetsPending, lastFile }: Pick<ServerView, 'forgetsPending' | 'lastFile'>,
+  end: KnownRow,
+): boolean {
+  const hasFailed = end.kind === 'exit' && end.data.reason === 'configNotWritten';
+  return forgetsPending === false && !(hasFailed && lastFile === 'next');
 }

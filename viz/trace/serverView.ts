@@ -16,6 +16,8 @@ export interface ServerView {
   readonly members?: { readonly active: Membership; readonly pending: Membership | null };
   /** False while a file has its pending configuration. Otherwise that ends with its process. */
   readonly forgetsPending?: boolean;
+  /** The file of its configuration that it has last begun to write. */
+  readonly lastFile?: string;
   /** It knows no election. */
   readonly isStandalone: boolean;
   readonly isUp: boolean;

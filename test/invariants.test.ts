@@ -8,8 +8,9 @@ import { always, anyStory, assertHolds, type Claim, type Scenario, sometimes } f
 
 const isFull = process.env['ZABLAB_FULL'] !== undefined;
 const runs = isFull ? 400 : 15;
-const stories = (...variants: string[]) =>
-  anyStory({ servers: [3, 4], observersMax: 0, faultsMax: 4, busyMs: 2_000, tailMs: 3_000, variants });
+const size = { servers: [3, 4], observersMax: 0, faultsMax: 4, busyMs: 2_000, tailMs: 3_000 };
+/** ZooKeeper's known bugs break these promises too, for example after a disk error. */
+const stories = (...variants: string[]) => anyStory({ ...size, bugs: 'fixed', variants });
 
 // The safety properties of the Zab paper. A server "delivers" a transaction when it applies it while it serves.
 

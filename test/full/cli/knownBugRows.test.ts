@@ -53,7 +53,7 @@ const checkedBy = async (line: string): Promise<Checked> =>
 
 it.each([
   'fuzz --seed r1 --runs 22',
-  'fuzz gap.yaml --faults fillDisk --max-faults 1 --runs all --shard 1/2',
+  'fuzz gap.yaml --faults fillDisk --max-faults 1 --runs all --shard 2/2',
   'fuzz gap.yaml --faults fillDisk --max-faults 1 --runs all',
 ])('each row of "%s" has a command that shows its bug and its harm', async (search) => {
   const { knownBugs, failures } = await checkedBy(`${search} --workers 1`);
@@ -77,20 +77,23 @@ it('a harm of another bug does not count, and "none yet" is explained', async ()
   );
 });
 
+it('a search for another harm begins with the harm and the bug of a story that fails as it is written', async () => {
+  const { code, out } = await typed('fuzz loses.yaml --runs 1 --find split-brain');
+  expect(code).toBe(1);
+  expect(out.slice(out.indexOf('✗'))).toMatch(
+    /^✗ Your story fails as it is written · Lost write[^]*\ncause +bug deleted-log-stays-open/,
+  );
+  expect(out).toMatch(/^No split brain in 1 run: /m);
+});
+
 it.each([
-  ['--find split-brain', /^No split brain in 1 run: /m],
-  ['--accept all', /--accept deleted-log-stays-open,ZOOKEEPER-4882$/m],
-])(
-  'a search with %s begins with the harm and the bug of a story that fails as it is written',
-  async (option, more) => {
-    const { code, out } = await typed(`fuzz loses.yaml --runs 1 ${option}`);
-    expect(code).toBe(1);
-    expect(out.slice(out.indexOf('✗'))).toMatch(
-      /^✗ Your story fails as it is written · Lost write[^]*\ncause +bug deleted-log-stays-open/,
-    );
-    expect(out).toMatch(more);
-  },
-);
+  ['all', /^✗ answered writes survive +0: without any added fault +bug deleted-log-stays-open/m],
+  ['all,deleted-log-stays-open', /--accept deleted-log-stays-open,ZOOKEEPER-4882$/m],
+])('--accept %s does not excuse a story that fails as it is written', async (bugs, line) => {
+  const { code, out } = await typed(`fuzz loses.yaml --runs 1 --accept ${bugs}`);
+  expect(code).toBe(1);
+  expect(out).toMatch(line);
+});
 
 it('the known bug that violates a claim is named, and can be accepted', async () => {
   const { out } = await typed('fuzz claim.mjs --only 21');

@@ -151,11 +151,15 @@ const isChangeable = ({ subject }: CheckedFile): boolean => subject !== 'capsule
 function requireUsed(
   paths: readonly string[],
   files: readonly CheckedFile[],
-  { fuzz, maxFaults = '1', builtIn }: SelectionOptions,
+  { fuzz, maxFaults = '1', builtIn, exclude = [] }: SelectionOptions,
 ): void {
   if (paths.length === 0 && builtIn !== true) throw new InputError(checkMessage('wrong.noPaths'));
   if (paths.length > 0 && files.length === 0)
-    throw new InputError(checkMessage('wrong.nothingToCheck', { folder: paths.join(', ') }));
+    throw new InputError(
+      checkMessage(exclude.length > 0 ? 'wrong.allExcluded' : 'wrong.nothingToCheck', {
+        folder: paths.join(', '),
+      }),
+    );
   if (fuzz === 'all' && !files.some(({ subject }) => subject === 'story'))
     throw new InputError(checkMessage('wrong.allOfStories'));
   if (fuzz === 'all' && Number(maxFaults) > 1) throw new InputError(guidedMessage('each.needsOne'));

@@ -15,6 +15,7 @@ const answerText = ({ leader, rung }: Answer): string =>
 export const english = {
   'wrong.nothingToCheck': (p: { folder: string }) =>
     `${p.folder}: this folder contains no story (*.yaml, *.yml, *.json), no capsule (*.zsim) and no client program (*.mjs, *.ts)`,
+  'wrong.allExcluded': (p: { folder: string }) => `${p.folder}: --exclude leaves nothing to check`,
   'wrong.exclude': (p: { pattern: string }) =>
     `--exclude ${p.pattern}: no file or folder in the paths matches this pattern`,
   'wrong.noPaths': () => '--no-built-in leaves nothing to check: give a folder or a file',

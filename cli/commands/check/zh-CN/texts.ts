@@ -9,6 +9,7 @@ const answerText = ({ leader, rung }: Answer): string =>
 export const chinese: Translation<typeof english> = {
   'wrong.nothingToCheck': (p) =>
     `${p.folder}：该目录中没有故事（*.yaml、*.yml、*.json）、胶囊（*.zsim）或客户端程序（*.mjs、*.ts）`,
+  'wrong.allExcluded': (p) => `${p.folder}：使用 --exclude 后没有可检查的内容`,
   'wrong.exclude': (p) => `--exclude ${p.pattern}：给出的路径中没有与此模式匹配的文件或目录`,
   'wrong.noPaths': () => '使用 --no-built-in 后没有可检查的内容：请给出目录或文件',
   'wrong.budgetOfShards': (p) => `--fuzz：${p.shards} 个分片每个至少应有一次运行，实为 ${p.runs} 次`,

@@ -59,11 +59,11 @@ it.each([
   const { knownBugs, failures } = await checkedBy(`${search} --workers 1`);
   expect(knownBugs.length).toBeGreaterThan(1);
   for (const { bug, harm, command } of knownBugs) {
-    const { report } = given((await checkedBy(command.replace('zablab ', ''))).failures[0]);
-    expect([report.mistake.names, report.harms?.[0]?.name ?? null]).toEqual([
-      expect.arrayContaining([bug]),
-      harm,
-    ]);
+    // A run of a table plays many stories, so it may report its bug both without and with a harm.
+    const reports = (await checkedBy(command.replace('zablab ', ''))).failures.map(({ report }) => report);
+    expect(reports[0]?.mistake.names).toContain(bug);
+    const ofBug = reports.filter(({ mistake }) => mistake.names.includes(bug));
+    expect(ofBug.flatMap(({ harms }) => harms?.[0]?.name ?? [])[0] ?? null).toBe(harm);
   }
   for (const { report } of failures)
     for (const { harm } of knownBugs.filter(({ bug }) => report.mistake.names.includes(bug)))

@@ -164,6 +164,13 @@ export function withoutOperations<Stored>(
   );
 }
 
+/** @returns The disk after the sync with this ticket has failed. A cell that waited for it is not renamed into place. */
+export function failSync<Stored>(disk: Disk<Stored>, ticket: Ticket): Disk<Stored> {
+  const isGivenUp = (operation: UnsyncedOperation<Stored>): boolean =>
+    operation.awaitsRename === true && operation.ticket <= ticket;
+  return disk.unsynced.toJSON().some(isGivenUp) ? withoutOperations(disk, isGivenUp) : disk;
+}
+
 /** @returns The cell in which a value is before it is renamed into place. */
 const temporaryCell = (name: string): string => `${name}.tmp`;
 

@@ -7,7 +7,7 @@
 import { takeItem, takeWaitingItem } from './channels.ts';
 import { closeEnd, isEndOpen } from '../network/sendSegments.ts';
 import { callHandler } from './callHandler.ts';
-import { syncDisk } from '../disk/disk.ts';
+import { failSync, syncDisk } from '../disk/disk.ts';
 import { DISK_FAILED } from '../disk/diskWork.ts';
 import { EVENT, type PendingEvent } from './event.ts';
 import { waitsForThread } from './hangs.ts';
@@ -22,8 +22,8 @@ export function giveToProcess(world: AnyWorld, event: PendingEvent): boolean {
   if (process.state === null) return false;
   if (event.life !== 0 && event.life !== process.incarnation) return false; // It belongs to an earlier life.
   // The disk is not paused: only the notice waits.
-  if (event.kind === EVENT.disk && event.name === 'sync' && event.payload !== DISK_FAILED)
-    process.disk = syncDisk(process.disk, event.key);
+  if (event.kind === EVENT.disk && event.name === 'sync')
+    process.disk = (event.payload === DISK_FAILED ? failSync : syncDisk)(process.disk, event.key);
   if (process.isPaused || process.backlog.length > 0) {
     if (world.untouched.length > 0) world.watcher?.onWait(world, process.id);
     process.backlog = process.backlog.push(event);

@@ -83,6 +83,16 @@ describe('a failing disk', () => {
     expect(nextLife(at, [], 'powerOff').log).toEqual(['a']);
   });
 
+  it('does not rename a cell into place after its sync has failed, even if a later sync succeeds', () => {
+    const renames =
+      (epoch: number): Act =>
+      (out) => [out.write('epoch', epoch, 'byRename'), out.sync()];
+    const at = { 0: renames(1), 2_000: renames(2), 4_000: sync };
+    const fails: Timed = [1_500, onDisk({ kind: 'fail', operations: ['sync'], times: 1 })];
+    expect(nextLife(at, [fails]).cells).toEqual({ epoch: 1 });
+    expect(nextLife(at, []).cells).toEqual({ epoch: 2 });
+  });
+
   it('has no effect of what failed: not visible, not durable; nor has what was appended after it unawares', () => {
     const at = { 1_000: append('a'), 2_000: append('b', 'c'), 2_500: append('d'), 3_000: sync };
     const fails: Timed = [1_500, onDisk({ kind: 'fail', operations: ['append'], times: 1 })];

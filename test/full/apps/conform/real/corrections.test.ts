@@ -108,6 +108,23 @@ const cases: readonly (readonly [string, Scenario, server: number, logged: RegEx
     3,
     /LEADING/,
   ],
+  [
+    'a follower that cannot sync its new epoch keeps the old one',
+    {
+      zablab: 3,
+      ensemble: { servers: 3, tickTime: 200 },
+      network: { latency: '1ms' },
+      disk: { sync: '1ms' },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '1s', failDisk: 1, operations: ['sync'], failures: 1 },
+        { at: '1s', kill: 3 },
+      ],
+      until: '1.4s',
+    },
+    1,
+    /SyncFailedException/,
+  ],
   ['a read of a standalone server waits for the sync of another session', readsOfStandalone, 1, /standalone/],
   [
     'an election ends after a pause, while a vote waits in its queue',

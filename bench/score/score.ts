@@ -3,8 +3,9 @@
  * `npm run score -- --once`: only seed 1, with 1,000 runs.
  * `npm run score -- --split-brain`: how soon `zablab fuzz --find split-brain` has a shrunk story.
  * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds; `--seed` and `--count` choose the sample, `--runs` and
- * `--workers` what it gets. Without these options and without names, all but `--once` write their totals into `bench/score/README.md`.
+ * `--workers` what it gets.
  * `npm run score -- --mutations --guards`: the same for all mutations of comparisons and of `&&` and `||` in the four phases.
+ * Without names, the scores of bugs and of split brains write their totals into `bench/score/README.md`.
  * `--scale SHARE` gives each of them that share of its runs, time, and bugs or mutations, and writes nothing.
  */
 import { availableParallelism } from 'node:os';
@@ -16,8 +17,8 @@ import { scoreMutations } from './mutants.ts';
 import { bugScore, isFound, RUNS, type Score, type Scored, SEEDS, splitTable, writePart } from './tables.ts';
 import type { SplitTask, SplitTrial, Task, Trial } from './trial.ts';
 
-/** The properties were developed with the results of samples 1 and 2 at hand, so the page shows another sample. */
-const PUBLISHED_SAMPLE = '3';
+/** The properties were developed with the results of samples 1 and 2 at hand, so the default is another sample. */
+const DEFAULT_SAMPLE = '3';
 const SAMPLE_SIZE = scaled(200);
 
 const { values, positionals } = parseArgs({
@@ -25,7 +26,7 @@ const { values, positionals } = parseArgs({
     ...scaleOption,
     mutations: { type: 'boolean' },
     guards: { type: 'boolean' },
-    seed: { type: 'string', default: PUBLISHED_SAMPLE },
+    seed: { type: 'string', default: DEFAULT_SAMPLE },
     count: { type: 'string', default: String(SAMPLE_SIZE) },
     runs: { type: 'string', default: String(RUNS) },
     workers: { type: 'string', default: String(availableParallelism()) },
@@ -129,7 +130,4 @@ const { totals, details } =
 if (details !== undefined) console.log(`${details}\n`);
 console.log(totals);
 const isWhole = positionals.length === 0 && values.once !== true && SCALE === 1;
-const isPublishedSample =
-  sample.seed === PUBLISHED_SAMPLE && sample.runs === RUNS && values.count === String(SAMPLE_SIZE);
-if (isWhole && isPublishedSample)
-  writePart(part === 'mutations' && values.guards === true ? 'guards' : part, totals);
+if (isWhole && part !== 'mutations') writePart(part, totals);

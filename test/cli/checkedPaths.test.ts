@@ -31,7 +31,7 @@ it.each([
   ['notes', 'notes: this folder contains no story'],
   ['notes --built-in', 'notes: this folder contains no story'],
   ['own.yaml notes', 'notes: this folder contains no story'],
-  ['own.yaml --exclude own.yaml', 'contains no story'],
+  ['own.yaml --exclude own.yaml', '--exclude leaves nothing to check'],
   ['--no-built-in', 'leaves nothing to check'],
   ['own.yaml --built-in --no-built-in', '--built-in and --no-built-in cannot be combined'],
 ])('check %s is refused', async (line, text) => {

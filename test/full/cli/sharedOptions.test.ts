@@ -121,7 +121,6 @@ it.each([
   ['check good.yaml --junit a.xml --junit b.xml', 'given twice'],
   ['check good.yaml --workers 2', '--workers needs --fuzz'],
   ['check good.yaml --exclude nothing', 'no file or folder in the paths matches'],
-  ['check good.yaml --exclude good.yaml', '--exclude leaves nothing to check'],
   ['check --fuzz 2 --shard 1/4', '--fuzz: expected at least one run for each of the 4 shards'],
   ['fuzz fails.mjs --full', 'cannot be combined'],
   ['fuzz --profile clients --full', 'cannot be combined'],

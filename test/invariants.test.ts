@@ -8,7 +8,7 @@ import { always, anyStory, assertHolds, type Claim, type Scenario, sometimes } f
 
 const isFull = process.env['ZABLAB_FULL'] !== undefined;
 const runs = isFull ? 400 : 15;
-const size = { servers: [3, 4], observersMax: 0, faultsMax: 4, busyMs: 2_000, tailMs: 3_000 };
+const size = { servers: [3, 4], observersMax: 0, faultsMax: 4, busyMs: 2_000, tailMs: 3_000 } as const;
 /** ZooKeeper's known bugs break these promises too, for example after a disk error. */
 const stories = (...variants: string[]) => anyStory({ ...size, bugs: 'fixed', variants });
 

@@ -11,7 +11,7 @@ interface KernelData {
   readonly start: { readonly incarnation: number };
   readonly kill: unknown;
   readonly powerOff: unknown;
-  readonly exit: unknown;
+  readonly exit: { readonly code: number; readonly reason?: string };
   readonly pause: unknown;
   readonly resume: unknown;
   readonly send: ZabMessage;

@@ -60,7 +60,8 @@ it.each([
   expect(knownBugs.length).toBeGreaterThan(1);
   for (const { bug, harm, command } of knownBugs) {
     // A run of a table plays many stories, so it may report its bug both without and with a harm.
-    const reports = (await checkedBy(command.replace('zablab ', ''))).failures.map(({ report }) => report);
+    const shown = await checkedBy(command.replace('zablab ', ''));
+    const reports = shown.failures.map(({ report }) => report).filter(Boolean);
     expect(reports[0]?.mistake.names).toContain(bug);
     const ofBug = reports.filter(({ mistake }) => mistake.names.includes(bug));
     expect(ofBug.flatMap(({ harms }) => harms?.[0]?.name ?? [])[0] ?? null).toBe(harm);

@@ -23,7 +23,7 @@ function rowOf({ mark, label, faults, cause, remedy, command }: Cells): string {
   return element(
     'tr',
     {},
-    element('th', { scope: 'row' }, escapeMarkup(`${mark || '↳'} ${label}`)) + cells.join(''),
+    element('th', { scope: 'row' }, escapeMarkup(`${mark} ${label}`)) + cells.join(''),
   );
 }
 

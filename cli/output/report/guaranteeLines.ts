@@ -16,13 +16,13 @@ const COLUMNS_MIN = 72;
 const FAULTS_SHARE = 0.45;
 
 const paintOf = (mark: Cells['mark'], paint: Paint): ((text: string) => string) =>
-  ({ '✓': paint.green, '✗': paint.red, '?': paint.yellow, '·': String, '': String })[mark];
+  ({ '✓': paint.green, '✗': paint.red, '?': paint.yellow, '·': String, '↳': String })[mark];
 
 /** Also of a pipe, such as the log of a job. */
 const COLUMNS_OF_FILE = 100;
 
 const labelOf = ({ mark, label }: Pick<Cells, 'mark' | 'label'>): string =>
-  mark === '' ? INDENT + label : `${mark} ${label}`;
+  `${mark === '↳' ? GAP : ''}${mark} ${label}`;
 
 /** @param isNamed - False: the line before it has named the file and the release. */
 export function tableLines(

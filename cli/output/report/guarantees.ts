@@ -15,8 +15,8 @@ import { unbroken } from '../../terminal/width.ts';
 import { tableMessage } from './guaranteeTexts.ts';
 
 export interface Cells {
-  /** `·`: it is broken, and does not fail the search. `?`: unknown. Empty: the line adds to the row above it. */
-  readonly mark: '✓' | '✗' | '·' | '?' | '';
+  /** `·`: it is broken, and does not fail the search. `?`: unknown. `↳`: the line adds to the row above it. */
+  readonly mark: '✓' | '✗' | '·' | '?' | '↳';
   readonly label: string;
   readonly faults: string;
   readonly cause: string;
@@ -83,7 +83,7 @@ function rowCells(row: Row, table: GuaranteeTable, context: Context): readonly C
   }
   const cells = breachCells(fewest, table, context);
   const below = (message: Parameters<Context['text']>[0], breach: Breach | null): Cells => ({
-    mark: '',
+    mark: '↳',
     label: context.text(message),
     ...(breach === null ? none : breachCells(breach, table, context)),
   });

@@ -56,7 +56,7 @@ const cellOf = (text: string): string => (text === '' ? '' : code(text).replaceA
 function guaranteeTable(table: GuaranteeTable, context: Context): readonly string[] {
   const heading = [...columnTexts(context), context.text(tableMessage('table.next'))];
   const rows = cellsOf(table, context).map(({ mark, label, faults, cause, remedy, command }) => [
-    `${mark || '↳'} ${label}`,
+    `${mark} ${label}`,
     cellOf(faults),
     cellOf(cause),
     [remedy ?? [], command ?? []].flat().map(cellOf).join('<br>'),

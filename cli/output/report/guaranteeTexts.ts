@@ -47,7 +47,7 @@ export const english = {
   'table.next': () => 'remedy and details',
   'table.name': (p: { name: GuaranteeName }) => names[p.name],
   'table.none': (p: { result: Exclude<Row['result'], 'broken'> }) =>
-    ({ noneFound: 'none', atRisk: 'none in these runs', notTried: 'not tried' })[p.result],
+    ({ noneFound: 'no failure found', atRisk: 'no failure in these runs', notTried: 'not tried' })[p.result],
   'table.atRisk': () => 'the check of your file objects',
   'table.faults': (p: { faults: number; text: string }) => `${p.faults}: ${p.text}`,
   'table.healthy': () => 'with healthy disks',
@@ -59,7 +59,7 @@ export const english = {
   'table.remedy': (p: { text: string }) => `remedy: ${p.text}`,
   'table.sameRemedy': () => 'remedy: as above',
   'table.unrecovered': (p: { runs: number }) => `${counted(p.runs, 'run')} could not recover; see --detail`,
-  'table.noProof': () => '"None" is no proof: a longer search or another --seed may find more.',
+  'table.noProof': () => 'Finding no failure is no proof: a longer search or another --seed may find more.',
   'table.neutral': () => 'Rows with · do not fail the search.',
   'table.remedies': () => 'Each remedy held against the faults of its row. Apply it, and search again.',
   'table.toAccept': (p: { option: string; isReplaced: boolean; hasRemedy: boolean }) =>

@@ -89,8 +89,7 @@ export class Jvm {
       const end = (code: number | null): void => {
         this.exitCode = code;
         this.waitsFor.length = 0;
-        for (const file of this.threads.values()) closeSync(file);
-        this.threads.clear();
+        this.keepFilesOf([]);
         for (const answer of this.answers.splice(0)) answer();
         this.channel.destroy();
         onActivity();
@@ -136,12 +135,23 @@ export class Jvm {
   isAsleep(): boolean {
     try {
       if (this.busy !== null && !this.sleeps(this.busy)) return false;
-      this.busy = readdirSync(`/proc/${this.child.pid}/task`).find((thread) => !this.sleeps(thread)) ?? null;
+      const threads = readdirSync(`/proc/${this.child.pid}/task`);
+      this.keepFilesOf(threads);
+      this.busy = threads.find((thread) => !this.sleeps(thread)) ?? null;
       return this.busy === null;
     } catch {
       // A thread, or the process, has just ended.
       this.busy = null;
       return false;
+    }
+  }
+
+  /** Closes the files of all other threads. A server that retries without a pause starts and ends thousands of threads. */
+  private keepFilesOf(threads: readonly string[]): void {
+    for (const [thread, file] of this.threads) {
+      if (threads.includes(thread)) continue;
+      closeSync(file);
+      this.threads.delete(thread);
     }
   }
 

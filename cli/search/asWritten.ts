@@ -36,8 +36,8 @@ export function asWrittenFailures(
   if (all.some(({ name }) => reported.some((one) => one.name === name))) return [];
   const { cases = [] } = 'cases' in options ? options : {};
   const written = cases.find(({ label }) => label?.en === first.label?.en)?.story ?? own;
-  const before = namedBugs(accept);
-  const story = before.length === 0 ? written : withFixed(written, before);
+  const named = namedBugs(accept);
+  const story = named.length === 0 ? written : withFixed(written, named);
   const resolved = resolveScenario(story);
   const { failure } = playStory(resolved, { property: first.name, eventsMax: EVENTS_MAX });
   if (failure === null) return [];
@@ -53,7 +53,7 @@ export function asWrittenFailures(
       label: inEachLanguage((language) => labelIn(first, language)),
       atUs: failure.atUs,
       ...inquiryPart(inquiry, { story, failure, kept: story.steps.length }, context),
-      ...(bugs && { toAccept: { bugs, before, needsNoFault: true } }),
+      ...(bugs && { toAccept: { bugs, before: accept ?? [], needsNoFault: true } }),
     },
   ];
 }

@@ -19,11 +19,21 @@ const UPGRADE = `zablab: 3
 ensemble: { servers: 3, tickTime: 200, release: 3.4.14 }
 steps: [{ at: 0s, start: all }, { at: 1s, write: { path: /a, value: x } }, { at: 2s, restart: all, release: 3.6.4 }]
 `;
+const FULL_DISK = `zablab: 3
+ensemble: { servers: 3, tickTime: 500 }
+steps:
+  - { at: 0s, start: all }
+  - { at: 2s, fillDisk: 3, for: 100ms }
+  - { at: 2s, write: { through: 1, path: /a, value: x }, optional: true }
+  - { at: 7s, write: { through: 2, path: /b, value: x, client: 2 } }
+until: 8s
+`;
 const property = 'quorum behind a decision';
 
 const folder = folderWith({
   'stored.zsim': writeCapsule(given(capsuleOf(readStory(HALVES).scenario, { property }))),
   'halves.yaml': HALVES,
+  'full.yaml': FULL_DISK,
   'down.yaml': `zablab: 3
 ensemble: { servers: 3, tickTime: 200 }
 steps: [{ at: 0s, start: all }, { at: 1s, kill: 1 }, { at: 1s, write: { path: /a, value: v, through: 3 } }]
@@ -50,6 +60,11 @@ it('check --accept passes a story that fails by the named bug', async () => {
     'check upgrade.yaml --no-built-in --fuzz 1 --faults reset --workers 1 --accept all,startsWithSnapshot',
   );
   expect(code, out).toBe(0);
+});
+
+it('the --accept that hides the failure of a story as it is written keeps "all"', async () => {
+  const { code, out } = await typed('fuzz full.yaml --find split-brain --runs 1 --workers 1 --accept all');
+  expect([code, out]).toEqual([1, expect.stringContaining('use --accept all,deleted-log-stays-open')]);
 });
 
 it('replay violates the property of a capsule again', async () => {

@@ -21,7 +21,8 @@ const SERVER = `
 const openFiles = () => readdirSync('/proc/self/fd').length;
 
 it('the driver keeps no file open for a thread that has ended', async () => {
-  const { path, remove } = folderWith({ 'server.mjs': SERVER });
+  const folder = folderWith({ 'server.mjs': SERVER });
+  const { path } = folder;
   const installation = {
     java: process.execPath,
     options: ['server.mjs'],
@@ -40,7 +41,7 @@ it('the driver keeps no file open for a thread that has ended', async () => {
   onTestFinished(async () => {
     jvm.kill();
     await jvm.ended;
-    remove();
+    folder.remove();
   });
   const before = openFiles();
   while (jvm.isRunning && !(jvm.isAsleep() && existsSync(join(path, 'done')))) await setTimeout(2);

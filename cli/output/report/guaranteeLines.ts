@@ -81,7 +81,11 @@ function gridOf(rows: readonly (readonly string[])[], columns: number) {
     ];
   const widest = (column: number): number => Math.max(...rows.map((row) => widthOf(row[column] ?? '')));
   const left = columns - widest(0) - 2 * GAP.length;
-  const ofFaults = Math.min(widest(1), Math.max(left - widest(2), Math.floor(left * FAULTS_SHARE)));
+  // Where there is room, a wider gap keeps the last fault and the cause from reading as one phrase.
+  const ofFaults = Math.min(
+    widest(1) + GAP.length,
+    Math.max(left - widest(2), Math.floor(left * FAULTS_SHARE)),
+  );
   const widths = [widest(0), ofFaults, left - ofFaults];
   return ([label = '', faults = '', cause = '']: readonly string[]): readonly string[] => {
     const wrapped = [[label], wrap(faults, ofFaults, '   '), wrap(cause, left - ofFaults)];

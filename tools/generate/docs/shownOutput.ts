@@ -56,8 +56,8 @@ const PARTS: Readonly<Record<string, (output: string) => string | undefined>> = 
   summary: (output) => /^leader {2}.*?(?=\ndigest )/ms.exec(output)?.[0],
   /** The first harm of a report. */
   harm: (output) => /^✗ .*(?:\n {2}.*)*/m.exec(output)?.[0],
-  /** The table of guarantees, without the commands that explain its rows. */
-  table: (output) => /^ {2}\S.*\n[✓✗] .*(?:\n.+)*/m.exec(output)?.[0].replaceAll(/\n +zablab .*/g, ''),
+  /** The table of guarantees down to the rows of clients, without the commands that explain its rows. */
+  table: (output) => /^ {2}\S.*\n[✓✗] .*(?:\n[^·\n].*)*/m.exec(output)?.[0].replaceAll(/\n +zablab .*/g, ''),
 };
 
 /**

@@ -96,7 +96,9 @@ it('fuzz --find answers questions about the harm, and report shows the search', 
     { report: { answers: { faults: { count: 0 }, healing: { heals: false } } } },
   ]);
   expect((await typed('report all.ndjson --out all.html')).code).toBe(0);
-  expect(readFileSync(join(folder.path, 'all.html'), 'utf8')).toContain('halves.yaml');
+  const page = readFileSync(join(folder.path, 'all.html'), 'utf8');
+  expect(page).toContain('halves.yaml');
+  expect(page).toContain('about 1 in 1 further runs');
 });
 
 it('explore passes a write in every order, and fails it with a bug', async () => {

@@ -61,7 +61,7 @@ export const english = {
   'report.unseen': (p: { seenOnce: number; runs: number }) =>
     p.seenOnce === 0
       ? 'Each finding (a coverage goal, a violation, or a reason for no recovery) was seen in several runs. That does not rule out a rare violation.'
-      : `${count(p.seenOnce, 'finding')} (coverage goals, violations, or reasons for no recovery) seen in one run only: about 1 in ${grouped(Math.round(p.runs / p.seenOnce))} further runs will show something new.`,
+      : `${count(p.seenOnce, 'finding')} (coverage goals, violations, or reasons for no recovery) seen in one run only: about 1 in ${grouped(Math.ceil(p.runs / p.seenOnce))} further runs will show something new.`,
   'report.missing': (p: { names: readonly string[] }) => `Coverage goals not reached: ${list(p.names, 'en')}`,
   'report.properties': () => 'Properties',
   'report.speed': () => 'Runs per second',

@@ -45,7 +45,7 @@ export const chinese: Translation<typeof english> = {
   'report.unseen': (p) =>
     p.seenOnce === 0
       ? '每项发现（覆盖目标、违反或无法恢复的原因）都在多次运行中出现过。这不能排除罕见的违反。'
-      : `有 ${p.seenOnce} 项发现（覆盖目标、违反或无法恢复的原因）只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的发现。`,
+      : `有 ${p.seenOnce} 项发现（覆盖目标、违反或无法恢复的原因）只在一次运行中出现：此后大约每 ${grouped(Math.ceil(p.runs / p.seenOnce))} 次运行会出现新的发现。`,
   'report.missing': (p) => `未达到的覆盖目标：${list(p.names, 'zh-CN')}`,
   'report.properties': () => '性质',
   'report.speed': () => '每秒运行次数',

@@ -32,7 +32,7 @@ decide: is called by the coordinator of a two-phase commit. It waits for the vot
 doAsMaster: runs the steps of a job while this client is the elected master. A master that loses its connection stops before the next step.
 DrawnInvariant: holds the options of `invariant` for claims that must hold in every story that a fast-check arbitrary generates.
 DrawnOptions: holds the options of `assertHolds` for stories that fast-check generates.
-Ensemble: is a running simulated ensemble that real clients connect to. Common verbs of `zablab serve` are methods, and `do` takes any verb as a line of text.
+Ensemble: is a running simulated ensemble that real clients connect to. Common verbs of `zablab serve` are methods, and `do` takes any verb except `quit` as a line of text.
 EnsembleView: is the state of the ensemble at one instant, as an invariant receives it.
 enterTogether: enters a double barrier, and resolves once `size` clients have entered it.
 establishedLeader: returns the leader that a quorum has accepted, or null. Of several it returns that of the highest epoch.

@@ -326,6 +326,7 @@ export class RealServer {
     // The model's thread learns of a failed append when its sync ends, if it has one.
     if (operation === 'append')
       return void ((hasFailed && this.settings.config.forceSync) || (await append()));
+    await this.until(() => this.waitsFor !== undefined, 'none');
     // The model has one sync for a configuration and the file after it.
     while (synced !== null && synced.file !== 'log' && this.waitsFor?.startsWith('zoo.cfg') === true)
       await this.finishOne(false);

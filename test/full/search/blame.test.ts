@@ -101,8 +101,8 @@ it.each(parts.map((bugs) => [bugs.map(({ name }) => name).join(', '), bugs] as c
       const switchable = named.filter((name) => on.includes(name));
       // Without names, the release must do it by itself. A story cannot switch off a bug of its release.
       // The hidden bug is not blamed if it only sets the scene for another, such as by electing another leader.
-      const scene =
-        named.length > 0 ? [...(story.ensemble.variants ?? []), ...(mistake?.alsoNeeded ?? [])] : [];
+      const alsoNeeded = (mistake?.alsoNeeded ?? []).filter((name) => on.includes(name));
+      const scene = named.length > 0 ? [...(story.ensemble.variants ?? []), ...alsoNeeded] : [];
       expect(
         [...effectsWith(switchable), ...effectsWith([...new Set([...switchable, ...scene])])],
         about,

@@ -50,7 +50,11 @@ function checksOn(rows) {
           isList(data.acks, ids) && isList(data.active.quorum.voters, set) && after.all().includes(zxid),
       ),
     '<Z> was written in standalone mode, and only <S> had it': (zxid, id) =>
-      of(id, is('applied', { zxid })).some(({ after }) => after[id].config.isStandalone),
+      of(id, is('applied', { zxid })).some(({ after }) => after[id].config.isStandalone) ||
+      // It was on the disk before the run. Only a standalone server writes in epoch 0.
+      (zxid < 2 ** 32 &&
+        rows.some(({ after }) => after[id]?.all().includes(zxid)) &&
+        rows.every(({ node, after }) => node === id || !after[node]?.all().includes(zxid))),
     '<S> started standalone at <T>': (id, time) =>
       some(id, time, is('diskLoaded'), (_, after) => after.config.isStandalone),
     '<S> began epoch <S> at <T> with the promises? of <IDS><WEIGHT>(?:; <IDS> (?:is|are) in both quorums)?': (

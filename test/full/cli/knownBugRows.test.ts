@@ -89,7 +89,7 @@ it('a search for another harm begins with the harm and the bug of a story that f
 
 it.each([
   ['all', /^✗ answered writes survive +0: without any added fault +bug deleted-log-stays-open/m],
-  ['all,deleted-log-stays-open', /--accept deleted-log-stays-open,ZOOKEEPER-4882$/m],
+  ['all,deleted-log-stays-open', /--accept all,deleted-log-stays-open,ZOOKEEPER-4882$/m],
 ])('--accept %s does not excuse a story that fails as it is written', async (bugs, line) => {
   const { code, out } = await typed(`fuzz loses.yaml --runs 1 --accept ${bugs}`);
   expect(code).toBe(1);

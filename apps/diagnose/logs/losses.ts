@@ -66,15 +66,21 @@ interface Helper {
 
 const electionBefore = (stint: Stint | null) => stint?.before?.events.find(({ kind }) => kind === 'election');
 
+/** @returns The line with the zxid that a leader had in its election. */
+const candidacyOf = ({ id, own, learners }: Reign): LogEvent | undefined =>
+  electionBefore(own) ??
+  learners[0]?.before?.events.findLast(({ kind, leader }) => kind === 'vote' && leader === id);
+
 /** @returns A server without data in the quorum that has elected this leader. Its log need not show what it had before. */
 function helperOf(reign: Reign, emptied: readonly Emptied[]): Helper | null {
   const { own, learners, from } = reign;
-  if (from === null) return null;
+  const candidacy = candidacyOf(reign);
+  if (from === null || candidacy === undefined) return null;
   for (const stint of [...(own === null ? [] : [own]), ...learners]) {
-    const [{ server, isJoiner, served }, line] = [stint, electionBefore(stint)];
+    const [{ server, isJoiner, served, begin }, line] = [stint, electionBefore(stint)];
     if (isJoiner || line?.zxid !== 0 || line.at >= from) continue;
-    // A server that has served since that election has got data. The line of its next election is missing.
-    if (served !== null && served.at < from - CLOCK_MS) continue;
+    // A server that had its role before this leader stood has voted in an earlier election, and may have got data since.
+    if (begin === null || begin.at < candidacy.at - CLOCK_MS) continue;
     const wasMember = emptied.some((one) => one.server === server && one.has.at <= line.at);
     if (wasMember || areJoined(server.events, line, served)) return { reign, id: server.id, line, wasMember };
   }
@@ -87,9 +93,7 @@ function helperOf(reign: Reign, emptied: readonly Emptied[]): Helper | null {
 
 function lossUnder(helper: Helper, timeline: Timeline): Statement | null {
   const { id, own, learners, knownAt, to } = helper.reign;
-  const candidacy =
-    electionBefore(own) ??
-    learners[0]?.before?.events.findLast(({ kind, leader }) => kind === 'vote' && leader === id);
+  const candidacy = candidacyOf(helper.reign);
   const zxid = candidacy?.zxid ?? Number.NaN;
   // Where lines are missing, the epoch of another learner may be that of a later term of the same leader.
   const epoch = (own ?? learners[0])?.epoch;

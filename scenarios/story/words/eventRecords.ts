@@ -29,7 +29,10 @@ const held = { name: text('the name of the held message'), ...link };
 
 const kernelEvents = {
   start: { description: 'A process starts.', fields: { incarnation } },
-  boot: { description: 'A process has started up and begins to work.', fields: { incarnation } },
+  boot: {
+    description: 'A process begins to work. The `startup` time of a server begins here.',
+    fields: { incarnation },
+  },
   kill: { description: 'A process is killed.', fields: {} },
   exit: { description: 'A process exits by itself.', fields: { code: integer('exit code') } },
   powerOff: {

@@ -196,16 +196,22 @@ export class Monitors<State> {
       const { name, mood } = property;
       const { ghost, found, cases: exercised } = this.monitors[index] as Monitor;
       const held = mood === 'sometimes' ? found !== null : found === null;
-      const undecided = held && exercised > 0 ? this.whyUndecided(property, ghost) : undefined;
+      const undecided = held ? this.whyUndecided(property, ghost, exercised) : undefined;
       return undecided === undefined
         ? { name, mood, held, exercised, found }
         : { name, mood, held, exercised, found, undecided };
     });
   }
 
-  private whyUndecided(property: Property<State>, ghost: unknown): PropertyVerdict['undecided'] {
+  private whyUndecided(
+    property: Property<State>,
+    ghost: unknown,
+    cases: number,
+  ): PropertyVerdict['undecided'] {
     if (property.isOff === undefined) return undefined;
     if (property.deadlineUs(ghost) < Number.POSITIVE_INFINITY) return 'waiting';
+    // A property that has had no case, and waits for none, has nothing that a fault could excuse.
+    if (cases === 0) return undefined;
     const { knows, alsoKnows } = property;
     const isOff = property.isOff(ghost, knows && this.knownOf(knows), alsoKnows && this.knownOf(alsoKnows));
     return isOff ? 'excused' : undefined;

@@ -192,6 +192,22 @@ until: 120s
     const { properties } = resultOf({ ...HUNG_LEADER, until: '700s' }, '0s slowDisk all 5ms');
     expect(properties.find(({ name }) => name === ANSWERED)?.undecided).toBe('waiting');
   });
+
+  it('nor one that still waits for its first case', () => {
+    const missed = readStory(`
+zablab: 3
+ensemble: { servers: 3, variants: [watch-gap] }
+steps: [{ at: 0s, start: all }]
+until: 30s
+`).scenario;
+    const { properties } = resultOf(
+      missed,
+      '2s create /a=1 by bob; 3s get /a watch timeout 30s through 1 by alice; 4s kill 1; 4.001s set /a=2 through 3 by carol',
+    );
+    expect(properties).toContainEqual(
+      expect.objectContaining({ name: 'a watch fires', exercised: 0, undecided: 'waiting' }),
+    );
+  });
 });
 
 describe('a run has no verdict', () => {

@@ -78,7 +78,7 @@ function itemOf(
       now: isPast ? 'reached' : 'notReached',
       ever: foundAtUs === null ? 'notReached' : 'reached',
     };
-  const mayBeOwed = mood === 'eventually' && isCutShort;
+  const mayBeOwed = mood === 'eventually' && (isCutShort || undecided !== undefined);
   if (!mayBeOwed && propertyResult({ held, exercised }) === 'notExercised')
     return { ...item, now: 'notExercised', ever: 'notExercised' };
   const isBroken = !held && foundAtUs !== null;

@@ -3,6 +3,7 @@ import type { Remark } from '../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
+import { once } from '../once.ts';
 import { gapsIn } from '../overlap/premises.ts';
 import { type Listed, numberIn, type Outcome, type Subject } from '../subject.ts';
 import { namedBugs, withFixed } from '../subjects/accepting.ts';
@@ -116,12 +117,12 @@ function otherSearches(
 ): readonly OtherSearch[] {
   const { maxFaults, accept = [], find } = options;
   const subjectWith = (change: StoryOptions, triesSingles: boolean) => {
-    const changed = { ...options, ...change, isChosen: false };
+    const changed = { ...options, ...change };
     const runs = overCases(options, (story) => {
       const random = randomRuns(story, changed);
       return orderedRuns(random, triesSingles ? singleFaultsOf(random, changed) : null, order, changed);
     });
-    return asking(runs, { ...changed, about: 'harms' });
+    return asking(runs, { ...changed, isChosen: false, about: 'harms' });
   };
   const unlimited: OtherSearch = {
     subject: once(() => subjectWith({ maxFaults: undefined }, false)),
@@ -139,11 +140,6 @@ function otherSearches(
     ...(maxFaults === undefined || options.isEachFault === true ? [] : [unlimited]),
     ...(accept.length === 0 || find !== undefined ? [] : [asShipped]),
   ];
-}
-
-function once<Value>(make: () => Value): () => Value {
-  let made: Value | undefined;
-  return () => (made ??= make());
 }
 
 /** A run with the fixes may take this many times the events that it took to the harm without them. */

@@ -7,6 +7,7 @@ import { SingleFaults } from '../fewest/singleFaults.ts';
 import { InTurn, withGuidedRuns } from '../guided/guidedRuns.ts';
 import { type Drawn, numberIn, type Outcome, type Subject, type Watching } from '../subject.ts';
 import { withFixed } from '../subjects/accepting.ts';
+import type { Question } from '../subjects/asking.ts';
 import { type RandomRuns, shareFor, type StoryOptions } from '../subjects/stories.ts';
 import { triedIn } from '../tally.ts';
 import { playClients } from './clientRun.ts';
@@ -27,7 +28,7 @@ export function orderedRuns(
   random: RandomRuns,
   singles: SingleFaults | null,
   order: Order,
-  { accept, find, isEachFault }: StoryOptions,
+  { accept, find, isEachFault, isChosen }: StoryOptions & Pick<Question, 'isChosen'>,
 ): Subject {
   const { subject, space, asWritten: account } = random;
   const frame = frameWithFixes(random.frame, accept);
@@ -64,16 +65,21 @@ export function orderedRuns(
     return { failed: drawn, ...outcome, tried: triedIn(addedKinds(drawn.story, drawn.kept).length) };
   }
 
-  const withOwnHarms = ({ counterexamples = [], ...outcome }: Outcome): Outcome => ({
-    ...outcome,
-    counterexamples: [...counterexamples, ...random.ownHarms()],
-  });
+  /**
+   * Each run has the harms of the story as it is written, so that the table or the answer of each shard has them. A chosen run has no
+   * table, and the story gets a report of its own.
+   */
+  function withOwnHarms(outcome: Outcome): Outcome {
+    const harms = isChosen === true && find === undefined ? [] : random.ownHarms();
+    if (harms.length === 0) return outcome;
+    return { ...outcome, counterexamples: [...(outcome.counterexamples ?? []), ...harms] };
+  }
 
   /** Unlike a planned fault, a random story has a workload, and checks the recovery and the expectations. */
   function playRun({ guided: seed = '', ...drawn }: Drawn, watching?: Watching): Outcome {
     const planned = playPlanned(seed, watching);
     if (planned === null) return playRandom(drawn, watching);
-    if (numberIn(seed) === 0) return withOwnHarms(bothOutcomes(playRandom(drawn, watching), planned));
+    if (numberIn(seed) === 0) return bothOutcomes(playRandom(drawn, watching), planned);
     const needsStory = stageOf(numberIn(seed), order).kind !== 'levels' || random.measuresOverlaps;
     return needsStory ? bothOutcomes(playRandom(drawn, watching), planned) : planned;
   }
@@ -99,15 +105,15 @@ export function orderedRuns(
       };
     },
     async play(drawn, watching) {
-      if (drawn.guided === undefined) return playRandom(drawn, watching);
-      if (isPlanned(drawn.guided)) return playRun(drawn, watching);
+      if (drawn.guided === undefined) return withOwnHarms(playRandom(drawn, watching));
+      if (isPlanned(drawn.guided)) return withOwnHarms(playRun(drawn, watching));
       const outcome = await later.play(drawn, watching);
       const { story, kept } = outcome.branch ?? drawn;
       const tried = {
         ...triedIn(addedKinds(story, kept).length),
         combinations: outcome.guided?.branches ?? 0,
       };
-      return { ...outcome, tried };
+      return withOwnHarms({ ...outcome, tried });
     },
   };
   return find === undefined || isEachFault === true || !looksAhead(order)

@@ -22,6 +22,7 @@ import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import { say } from '../../scenarios/text/message.ts';
 import { overlapVerbs } from '../added/longOverlap.ts';
+import { once } from '../once.ts';
 import { gapsIn, rulesOutSplitBrain } from '../overlap/premises.ts';
 import { addTo, closingOf, type Frame, frameOf } from '../added/frame.ts';
 import { Audit, type Convergence } from '../fuzz/convergence.ts';
@@ -338,7 +339,7 @@ export function randomRuns(
     frame,
     space,
     asWritten,
-    ownHarms,
+    ownHarms: once(ownHarms),
     measuresOverlaps,
     drawOverlap: (seed) => draw(seed, 'overlap'),
   };

@@ -96,6 +96,16 @@ it.each([
   expect(out).toMatch(line);
 });
 
+it.each(['1/2', '2/2'])('the table of shard %s has the harm of the story as it is written', async (shard) => {
+  const { out } = await typed(`fuzz loses.yaml --runs 2 --shard ${shard} --accept all --workers 1`);
+  expect(out).toMatch(/^✗ answered writes survive +0: without any added fault/m);
+});
+
+it.each([0, 1])('run %i alone reports the harm of the story as it is written', async (run) => {
+  const { out } = await typed(`fuzz loses.yaml --only ${run}`);
+  expect(out).toMatch(/^✗ .*Lost write: \/x = 1/m);
+});
+
 it('the known bug that violates a claim is named, and can be accepted', async () => {
   const { out } = await typed('fuzz claim.mjs --only 21');
   expect(out).toMatch(/^cause +bug ZOOKEEPER-4882[^]*accept: \['ZOOKEEPER-4882'\]/m);

@@ -77,7 +77,7 @@ export type WriteRequest =
   | { readonly type: 'closeSession' }
   | ReconfigRequest
   /** A write whose bytes could not be decoded. */
-  | { readonly type: 'malformed'; readonly isMulti: boolean };
+  | { readonly type: 'malformed'; readonly sentAs: RequestType; readonly isMulti: boolean };
 
 /** What a multiRead may hold. */
 export interface PartRead {

@@ -134,7 +134,7 @@ export class WireConnection {
       if (!(error instanceof MalformedFrame) || type === 'auth') throw error;
       // Like a multi, a write without a path fails after it has been given a zxid.
       const isMulti = type === 'multi' || error instanceof MissingPath;
-      if (isWriteRequest({ type } as ServiceRequest)) return { type: 'malformed', isMulti };
+      if (isWriteRequest({ type } as ServiceRequest)) return { type: 'malformed', sentAs: type, isMulti };
       // A ping is answered in its turn, with the zxid that the error must have.
       this.unreadable.add(xid);
       return { type: 'ping' };

@@ -134,7 +134,7 @@ describe('a write that fails', () => {
 
   it('that could not be decoded takes one only in older releases, or if it was a multi', () => {
     const zxidOf = (release: Release, isMulti: boolean): number =>
-      new TestLeader(defaultSettings(release)).propose({ type: 'malformed', isMulti }).zxid;
+      new TestLeader(defaultSettings(release)).propose({ type: 'malformed', sentAs: 'create', isMulti }).zxid;
     expect([zxidOf('3.8.0', false), zxidOf('3.9.5', false), zxidOf('3.9.5', true)]).toEqual([1, 0, 1]);
   });
 });

@@ -72,10 +72,10 @@ export class RawConnection {
     );
   }
 
-  /** @returns Its xid. */
-  send(request: SentRequest): number {
+  /** @param frameOf - Encodes the request. @returns Its xid. */
+  send(request: SentRequest, frameOf = requestFrame): number {
     const xid = this.sent.push(request.type);
-    this.connection.send(requestFrame(xid, request));
+    this.connection.send(frameOf(xid, request));
     return xid;
   }
 

@@ -40,9 +40,9 @@ export const label = (
 
 const STEPS = [1, 2, 5, 10];
 
-/** @returns About `count` round numbers from 0 to `max`. */
+/** @returns About `count` round, whole numbers from 0 to `max`. */
 export function ticks(max: number, count: number): readonly number[] {
-  const rough = Math.max(max, Number.MIN_VALUE) / count;
+  const rough = Math.max(max / count, 1);
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = power * (STEPS.find((one) => one * power >= rough) ?? 10);
   return Array.from({ length: Math.floor(max / step) + 1 }, (_, index) => index * step);

@@ -5,13 +5,14 @@ import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import type { RunDescription } from '../../scenarios/story/resolve/resolved.ts';
 import { shortBugText } from '../../scenarios/text/bugs.ts';
 import { duration, moment } from '../../scenarios/text/format.ts';
+import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { wordsIn } from '../../search/damage/damageView.ts';
-import { type Judge, keyOf, neededParts, USUAL } from '../../search/needs/neededParts.ts';
+import { type Judge, keyOf, neededParts, type Needs, USUAL } from '../../search/needs/neededParts.ts';
 import type { RunFact } from '../../search/needs/runFacts.ts';
 import { answerMessage } from '../output/answerTexts.ts';
 import type { FailureRecord } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
-import type { Context } from '../terminal/context.ts';
+import { type Context, contextOf } from '../terminal/context.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 
 interface FailingRun {
@@ -27,7 +28,7 @@ export async function conditionOf(
   { event: events, atUs, saved }: FailingRun,
   replay: Judge,
   context: Context,
-): Promise<Pick<FailureRecord, 'condition' | 'toAccept'>> {
+): Promise<Pick<FailureRecord, 'condition' | 'neededParts' | 'toAccept'>> {
   const needs = await neededParts(story, events, {
     replay,
     saved,
@@ -35,6 +36,15 @@ export async function conditionOf(
     failsAtUs: atUs ?? Infinity,
   });
   if (needs === null) return {};
+  const text = inEachLanguage((language) => needsText(needs, contextOf(context.io, language)));
+  return {
+    condition: text[context.language] || null,
+    ...(text.en !== '' && { neededParts: text }),
+    ...(needs.bug !== null && { toAccept: { bugs: [needs.bug], before: story.ensemble.fixes ?? [] } }),
+  };
+}
+
+function needsText(needs: Needs, context: Context): string {
   const { facts, bug, settings, odd, remedy, steps, from, budgetRanOut } = needs;
   const goesAway = recordMessage('record.passesWithout', {
     ...needs,
@@ -46,11 +56,7 @@ export async function conditionOf(
   });
   const isExplained = (bug ?? settings[0] ?? odd ?? remedy ?? steps[0] ?? from) !== null;
   const texts = [...facts.map(messageOf), ...(isExplained ? [goesAway] : [])].map((one) => context.text(one));
-  return {
-    condition:
-      [...texts, ...(budgetRanOut ? [wordsIn(context.language).budgetRanOut] : [])].join(' · ') || null,
-    ...(bug !== null && { toAccept: { bugs: [bug], before: story.ensemble.fixes ?? [] } }),
-  };
+  return [...texts, ...(budgetRanOut ? [wordsIn(context.language).budgetRanOut] : [])].join(' · ');
 }
 
 function messageOf(fact: RunFact): CliMessage {

@@ -181,7 +181,7 @@ function otherBugTexts(
 /** @returns What a file of results keeps of a failure. */
 export function damageIn(
   { exhibit, explanation, damage: { headline, evidence }, mistake }: Examined,
-  { inquiry }: FailureRecord,
+  { inquiry, neededParts }: FailureRecord,
   { io }: Context,
 ): StoredDamage {
   const causesIn = (language: Language) => causesOf(explanation, inquiry, contextOf(io, language));
@@ -192,7 +192,14 @@ export function damageIn(
     role,
   }));
   const bug = fixOf(resolveScenario(exhibit.story), mistake)?.bug ?? null;
-  return { headline, evidence, causes, bug, ...(inquiry && { inquiry }) };
+  return {
+    headline,
+    evidence,
+    causes,
+    bug,
+    ...(inquiry && { inquiry }),
+    ...(neededParts && { neededParts }),
+  };
 }
 
 export function capsuleOfExhibit({ story, failure, parts = {} }: Exhibit, kept = 0): Capsule {

@@ -99,6 +99,7 @@ export interface StoredDamage extends Pick<Damage, 'headline' | 'evidence'> {
   readonly bug: BugBehind | null;
   /** Results of 0.2.0 and earlier have none. */
   readonly inquiry?: InquiryRecord;
+  readonly neededParts?: Damage['headline'];
 }
 
 export type ResultLine = CampaignLine | ChunkLine | FailureLine;
@@ -312,7 +313,10 @@ const bug = orNull(object({ names: texts, release: text }));
 const FAILURE = object(
   { property: text, run: count, steps: texts, capsule: text, again: text, replay: text, link: orNull(text) },
   {
-    damage: object({ headline: inBothLanguages, evidence, causes, bug }, { inquiry }),
+    damage: object(
+      { headline: inBothLanguages, evidence, causes, bug },
+      { inquiry, neededParts: inBothLanguages },
+    ),
     place,
     label: inBothLanguages,
     breaches: listOf(BREACH),

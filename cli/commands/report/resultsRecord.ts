@@ -103,13 +103,13 @@ function failureOf(
   const { damage = null, steps = [], capsule = '', replay = '', link = null } = failure ?? {};
   const file = fileIn(options);
   const kind = badIn(account).find((entry) => entry.name === property)?.kind ?? 'property';
-  const { inquiry } = damage ?? {};
+  const { inquiry, neededParts } = damage ?? {};
   const headline = damage?.headline[language] ?? null;
   // That of a program is its error, of which the name has only the general form.
   const [name, condition] =
     kind === 'program'
       ? [headline ?? property, null]
-      : [fullName(property, context), inquiry?.damage ? null : headline];
+      : [fullName(property, context), inquiry === undefined ? headline : (neededParts?.[language] ?? null)];
   const times = context.text(reportMessage('report.runs', { runs, first }));
   return {
     kind,

@@ -162,6 +162,8 @@ export interface FailureRecord extends NamedNote {
   readonly label?: LocalText | undefined;
   /** Under which faults it fails. */
   readonly condition?: string | null;
+  /** The parts of its story without which a claim or an expectation holds, for a file of results. */
+  readonly neededParts?: Required<LocalText>;
   /** The first run of a search that failed like this, its seed, and how many runs did. */
   readonly run?: number;
   readonly seed?: string;

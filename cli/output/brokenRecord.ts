@@ -1,5 +1,6 @@
 /** The record of the failure of one story or capsule, for the commands that open it. */
 import { type Asked, inquire, isBuiltIn } from '../../search/damage/inquiry.ts';
+import { programError } from '../../search/programs/failureName.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
 import type { BrokenRun } from '../../search/damage/brokenRun.ts';
@@ -66,11 +67,9 @@ export function brokenRecord(
 
 export function ruleSentence(failure: Failure, how: 'expected' | 'unexpected', context: Context): string {
   const { property, atUs, message } = failure;
-  const params = {
-    property: fullName(property, context),
-    at: unbroken(moment(atUs)),
-    isExpected: how === 'expected',
-  };
+  const [at, why] = [unbroken(moment(atUs)), programError(failure)];
+  if (why !== null) return context.text({ id: 'program.failed', params: { at, place: null, why } });
+  const params = { property: fullName(property, context), at, isExpected: how === 'expected' };
   const text = isBuiltIn(failure) ? null : message;
   const aside = text === null ? '' : context.text({ id: 'text.aside', params: { text } });
   return context.text(recordMessage('record.violatedAt', params)) + aside;

@@ -43,11 +43,11 @@ function briefFailure(
   context: Context,
 ): FailureRecord {
   const { property, first, runs, others } = group;
-  const { kind, name } = kindOf(first.failure);
   const { atUs } = first.failure;
-  // A reason has times, which must be those of the printed story.
-  const { reason } = examined?.exhibit.failure ?? first.failure;
-  const message = reason?.[context.language] ?? first.failure.message;
+  // A reason or a message has times and values, which must be those of the printed story.
+  const printed = examined?.exhibit.failure ?? first.failure;
+  const { kind, name } = kindOf({ ...first.failure, message: printed.message });
+  const message = printed.reason?.[context.language] ?? printed.message;
   const isOfProgram = kind === 'program' || kind === 'guarantee';
   const seed = drawn.branchOf ?? drawn.story.seed ?? '1';
   const said =

@@ -79,13 +79,14 @@ export function toldLines(lines: readonly Line[], language: Language, isAlone: (
 }
 
 function violationText(
-  { property, sentence, values, guard }: Explanation,
+  { property, sentence, isError, values, guard }: Explanation,
   isNamed: boolean,
   language: Language,
 ): string {
   if (guard !== undefined) return say(guard, language);
   if (property === STOPPED) return say({ id: 'account.stops', params: {} }, language);
   const words = wordsIn(language);
+  if (isError === true) return words.fails(say(sentence, language));
   const name = say(propertyName(property), language);
   const claim = isNamed && propertyNames.includes(property) ? name : say(sentence, language);
   // The sentence of this failure says what has happened, and not what should have.

@@ -43,6 +43,7 @@ export const damageInEnglish = {
   repeats: (times: number) => `The servers repeat the same steps, ${grouped(times)} times`,
   stalls: 'From here on, no write can succeed',
   violates: (claim: string, how?: string) => `This violates "${claim}"${how === undefined ? '' : `: ${how}`}`,
+  fails: (error: string) => `The run fails: ${error}`,
   aside: (text: string) => ` (${text})`,
   ruleThrows: (thrown: string) => `A rule throws ${thrown}`,
   assertionFails: (claim: string) => `An assertion fails: ${claim}`,

@@ -11,6 +11,7 @@ import type { LocalText } from '../../scenarios/text/language.ts';
 import { propertySentence } from '../../scenarios/text/property.ts';
 import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
 import type { PropertySentence } from '../../scenarios/text/words.ts';
+import { programError } from '../programs/failureName.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { narrateAll } from '../../scenarios/run/narration/narrate.ts';
 import { tell } from '../../scenarios/run/narration/tell.ts';
@@ -40,6 +41,8 @@ export interface Explanation {
   readonly property: string;
   /** The statement of the property, or the assertion of the model that failed. */
   readonly sentence: PropertySentence;
+  /** The sentence is the error of a program. */
+  readonly isError?: true;
   /** Virtual microseconds: the time of the breach. */
   readonly atUs: number;
   /** The values that show the breach; null if there are none. */
@@ -101,6 +104,7 @@ export function explainUpTo(
   const atBreach = {
     property: failure.property,
     sentence: sentenceOf(scenario, failure, retraced.run),
+    ...(programError(failure) !== null && { isError: true as const }),
     atUs: failure.atUs,
     values: valuesText(scenario, retraced.values),
     servers: serverValuesOf(scenario, failure, retraced.run),

@@ -6,6 +6,7 @@ import type { Failure } from '../../scenarios/run/failure.ts';
 import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { shrinking } from '../shrink/shrink.ts';
 import { type Drawn, STUCK, type Subject } from '../subject.ts';
+import { failureName, LOOP } from './failureName.ts';
 import { type RecordedRun, storyOfRun } from './runRecorder.ts';
 import type { FaultLimits } from '../faultLimits.ts';
 
@@ -29,19 +30,8 @@ interface ProgramRunner {
   play(drawn: Drawn, purpose: Purpose): Promise<JudgedRun>;
 }
 
-/** The message of a loop in which no virtual time passes. */
-export const LOOP = 'endless loop in which no virtual time passes';
-/** Each run that ends in such a loop is slow. */
+/** Each run that ends in a loop without virtual time is slow. */
 const LOOP_ATTEMPTS_MAX = 12;
-
-/** What capsules take as the name of a property. */
-const NAME_MAX = 100;
-
-/** Failures whose texts differ only in numbers, such as those of sessions, are the same failure. */
-export function failureName(message: string): string {
-  const general = message.replaceAll(/0x[\da-f]+|\d+(?:\.\d+)?/g, 'N').slice(0, NAME_MAX);
-  return [LOOP, STUCK].find((name) => message.startsWith(name)) ?? (general.trim() || 'error');
-}
 
 function failureOf({ broken, message, events, atUs }: JudgedRun): Failure | null {
   if (broken !== null || message === null) return broken;

@@ -8,6 +8,7 @@ import { tellWarning } from '../../../scenarios/text/mistakes/tellError.ts';
 import { describeSwarm } from '../../../search/fuzz/describeSwarm.ts';
 import { isClientGuarantee } from '../../../search/guarantees/guarantee.ts';
 import { seedOfCase } from '../../../search/fuzz/fuzzCase.ts';
+import { programError } from '../../../search/programs/failureName.ts';
 import type { OptionsOf } from '../../arguments/declaration.ts';
 import { conflict, requireTaken } from '../../arguments/values.ts';
 import { PLAIN_STORY } from '../../../scenarios/story/intervention/firstStarts.ts';
@@ -323,9 +324,10 @@ function progressOf(setting: FuzzSetting, { shown }: About, context: Context): O
   return {
     onProgress: (soFar, elapsedMs) => progress.show(soFar, elapsedMs),
     onBroken({ property, first }) {
-      const params = { property: fullName(property, context), run: first.index };
+      const error = programError(first.failure);
+      const params = { property: fullName(property, context), error, run: first.index };
       if (soughtBy(setting) !== null || setting.listed) return;
-      progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
+      progress.say(oneLine(context.text(fuzzMessage('fuzz.brokenNow', params))));
       tellRemark(shown, failureEntry(first.failure), 0, context);
     },
     onFailedAsWritten: (remark) => tellRemark(shown, remark, Infinity, context),

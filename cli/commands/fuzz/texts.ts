@@ -12,8 +12,10 @@ export const english = {
     `Run "${p.command}" on each machine that takes part. Each needs this build of zablab: ${p.build}.`,
   'fuzz.otherBuild': (p: { runs: number; path: string }) =>
     `${p.path} has the results of ${count(p.runs, 'run')} of another build of the model. They are kept, and not used.`,
-  'fuzz.brokenNow': (p: { property: string; run: number }) =>
-    `run ${p.run} violates the property "${p.property}"`,
+  'fuzz.brokenNow': (p: { property: string; error: string | null; run: number }) =>
+    p.error === null
+      ? `run ${p.run} violates the property "${p.property}"`
+      : `run ${p.run} fails: ${p.error}`,
 };
 
 export const fuzzMessage = messagesOf(english, chinese);

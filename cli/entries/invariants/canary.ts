@@ -4,7 +4,7 @@ import { badIn } from '../../../scenarios/run/account/account.ts';
 import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { EXPECTED, type Failure, isOwn, LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { type Drawn, numberIn, STUCK, type Subject } from '../../../search/subject.ts';
-import { LOOP } from '../../../search/programs/programSubject.ts';
+import { LOOP } from '../../../search/programs/failureName.ts';
 import { verbIn } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';

@@ -12,7 +12,8 @@ import { BEGINS_MS } from '../../../clients/host/host.ts';
 import { type Account, badIn, together } from '../../../scenarios/run/account/account.ts';
 import { remarkText } from '../../../api/message.ts';
 import { runScenario } from '../../../scenarios/run/run.ts';
-import { failureName, LOOP, type Purpose } from '../../../search/programs/programSubject.ts';
+import { failureName, LOOP } from '../../../search/programs/failureName.ts';
+import type { Purpose } from '../../../search/programs/programSubject.ts';
 import { hasFaults } from '../../../search/programs/drawFaults.ts';
 import { type RecordedRun, RunRecorder, storyOfRun } from '../../../search/programs/runRecorder.ts';
 import { STUCK } from '../../../search/subject.ts';
@@ -236,7 +237,9 @@ function messageIn(end: OwnEnd, atUs: number, requests: number): string | null {
   if (end.type === 'finished') return null;
   if (end.type === 'failed') return end.why.en;
   if (isBusy(end, requests)) return withPlace(`${STUCK} of requests until ${moment(atUs)}`, end.place);
-  return end.type === 'endless' ? `is still waiting at ${moment(atUs)}` : withPlace(LOOP, end.place);
+  return end.type === 'endless'
+    ? `the program is still waiting at ${moment(atUs)}`
+    : withPlace(LOOP, end.place);
 }
 
 export const withPlace = (text: string, place: string | null): string =>

@@ -9,7 +9,7 @@ import {
 } from '../../../search/exec/accepted.ts';
 import { errorsIn, generalised, isAssertion, strayErrorsIn } from '../../../search/exec/errorMessage.ts';
 import { kindOfStep } from '../../../search/exec/sweep.ts';
-import { failureName } from '../../../search/programs/programSubject.ts';
+import { failureName } from '../../../search/programs/failureName.ts';
 import { type CommandRun, type Happened, happenedIn, kindsIn, partOf } from './commandRun.ts';
 
 /**

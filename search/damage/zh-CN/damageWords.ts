@@ -32,6 +32,7 @@ export const damageInChinese: typeof damageInEnglish = {
   repeats: (times) => `服务器反复执行同样的步骤，共 ${times} 次`,
   stalls: '从这时起，任何写入都无法成功',
   violates: (claim, how) => `这违反了“${claim}”${how === undefined ? '' : `：${how}`}`,
+  fails: (error) => `运行失败：${error}`,
   aside: (text) => `（${text}）`,
   ruleThrows: (thrown) => `一条规则抛出了 ${thrown}`,
   assertionFails: (claim) => `断言不成立：${claim}`,

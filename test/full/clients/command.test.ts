@@ -66,6 +66,18 @@ describe('zablab run PROGRAM', () => {
     expect((await run('fails.mjs', '--story', 'fails-1.yaml')).out).toContain('two holders');
   });
 
+  it('reports one time for a program that never ends, and calls its failure no property', async () => {
+    const { out, err } = await zablab(['fuzz', 'endless.mjs', '--runs', '1', '--workers', '1'], {
+      directory: folder.path,
+    });
+    const [, time] = /^✗ the program is still waiting at ([\d.]+ s)/m.exec(out) ?? [];
+    expect(out).toContain(`The run fails: the program is still waiting at ${time}\n`);
+    const [, ...words] = /^explain +(.*)/m.exec(out)?.[1]?.split(' ') ?? [];
+    const explained = await zablab(words, { directory: folder.path });
+    expect(explained.out).toContain(`✗ failed at ${time}: the program is still waiting at ${time}\n`);
+    expect(err).toMatch(/^run 0 fails: the program is still waiting at [\d.]+ s$/m);
+  });
+
   it('reads TypeScript, and gives it random numbers and times of the seed', async () => {
     const { code, out, err } = await zablabProcess(['run', join(folder.path, 'typed.ts')]);
     expect({ code, err }).toEqual({ code: 0, err: '' });

@@ -16,6 +16,7 @@ import { failureThrough, storedFailure } from '../../tools/generate/pins/storedF
 import { folderWith, zablab } from '../cli/terminal.ts';
 import { given } from '../support/given.ts';
 import { conditionOf } from '../../cli/search/condition.ts';
+import { contextOf } from '../../cli/terminal/context.ts';
 import { oneIn } from '../support/amount.ts';
 import { judgeAlone } from '../../scenarios/run/judge.ts';
 
@@ -147,12 +148,11 @@ it('says that a story was too long to try its parts', async () => {
 
 it('names the bug to accept if its fix lets a story meet its expectation', async () => {
   const story = given(storedFailure('ZOOKEEPER-1506'));
-  const { condition, toAccept } = await conditionOf(story, { event: 500 }, judgeAlone, {
-    text: () => 'said',
-    language: 'en',
-  } as never);
+  const quiet = { isTTY: false, columns: 80, write: () => {} };
+  const io = { stdout: quiet, stderr: quiet, env: {}, directory: '.', onInterrupt: () => () => {} };
+  const { condition, toAccept } = await conditionOf(story, { event: 500 }, judgeAlone, contextOf(io, 'en'));
   expect([condition, toAccept]).toEqual([
-    expect.stringContaining('said'),
+    expect.stringContaining('ZOOKEEPER-1506'),
     { bugs: ['ZOOKEEPER-1506'], before: [] },
   ]);
 });
